@@ -20,6 +20,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Writes the content of a snapshot: a whole state, or a delta, which follows one. Pairs are in the
@@ -58,7 +59,15 @@ final class StateWriter {
     /// The first byte of a delta.
     static final int DELTA = 'D';
 
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /// What a pair in a list takes beside the bytes of its key and its value.
+    private static final int PAIR_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
+
     private final DataOutputStream data;
+
+    /// Collects the pairs of a list, because a stream takes a lock for each of their numbers.
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
     StateWriter(OutputStream out) {
         data = new DataOutputStream(out);
@@ -102,6 +111,7 @@ final class StateWriter {
     void list(Source pairs) throws IOException {
         try {
             pairs.forEach(this::next);
+            drain();
             data.writeBoolean(false);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
@@ -110,11 +120,24 @@ final class StateWriter {
 
     private void next(KeyValue pair) {
         try {
-            data.writeBoolean(true);
-            write(data, pair);
+            var bytes = PAIR_BYTES + pair.bytes();
+            if (bytes > buffer.remaining()) {
+                drain();
+            }
+            if (bytes > buffer.remaining()) {
+                data.writeBoolean(true);
+                write(data, pair);
+            } else {
+                put(buffer.put((byte) 1), pair);
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    private void drain() throws IOException {
+        data.write(buffer.array(), 0, buffer.position());
+        buffer.clear();
     }
 
     void flush() throws IOException {
@@ -186,13 +209,16 @@ final class StateWriter {
     }
 
     private static void write(DataOutputStream data, KeyValue pair) throws IOException {
-        write(data, pair.key());
-        write(data, pair.value());
-        data.writeLong(pair.createRevision());
-        data.writeLong(pair.modRevision());
-        data.writeLong(pair.version());
-        data.writeLong(pair.lease());
-        data.writeInt(pair.place());
+        var bytes = ByteBuffer.allocate(Math.toIntExact(PAIR_BYTES + pair.bytes()));
+        put(bytes, pair);
+        data.write(bytes.array(), 0, bytes.position());
+    }
+
+    private static void put(ByteBuffer target, KeyValue pair) {
+        target.putInt(pair.key().size()).put(pair.key().array());
+        target.putInt(pair.value().size()).put(pair.value().array());
+        target.putLong(pair.createRevision()).putLong(pair.modRevision());
+        target.putLong(pair.version()).putLong(pair.lease()).putInt(pair.place());
     }
 
     private static void write(DataOutputStream data, Bytes bytes) throws IOException {
