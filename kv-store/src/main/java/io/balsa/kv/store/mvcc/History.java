@@ -44,7 +44,7 @@ public final class History {
         }
         var index = now.indexOfChunk(pair.key(), end);
         var chunk = own(index);
-        chunk.insert(chunk.place(pair.key(), end), pair, end);
+        chunk.insert(chunk.place(pair.key(), end), pair, pair.key().array(), end);
         bytes += bytes(pair);
         if (chunk.isFull()) {
             chunks.add(index + 1, chunk.split());
@@ -119,8 +119,7 @@ public final class History {
     private Chunk own(int index) {
         var chunk = chunks.get(index);
         if (chunk.generation != generation) {
-            var copy = new Chunk(generation);
-            chunk.copyTo(copy, Long.MIN_VALUE);
+            var copy = chunk.copy(generation);
             chunks.set(index, copy);
             return copy;
         }
@@ -266,6 +265,10 @@ public final class History {
         final long generation;
         private @Nullable KeyValue[] pairs = new KeyValue[8];
 
+        /// The keys of `pairs`. All versions of a key share one array, so a search finds it in the
+        /// processor's cache, where old pairs seldom are.
+        private byte[][] keys = new byte[8][];
+
         /// For each pair the revision that overwrote or deleted it.
         long[] ends = new long[8];
 
@@ -281,6 +284,18 @@ public final class History {
             this.generation = generation;
         }
 
+        /// The same pairs in a chunk that may be changed in another generation.
+        Chunk copy(long generation) {
+            var copy = new Chunk(generation);
+            copy.pairs = pairs.clone();
+            copy.keys = keys.clone();
+            copy.ends = ends.clone();
+            copy.size = size;
+            copy.oldestEnd = oldestEnd;
+            copy.newestEnd = newestEnd;
+            return copy;
+        }
+
         boolean isFull() {
             return size == PAIRS_MAX;
         }
@@ -294,7 +309,7 @@ public final class History {
         }
 
         int compare(int place, Bytes key, long end) {
-            var order = pair(place).key().compareTo(key);
+            var order = Arrays.compareUnsigned(keys[place], key.array());
             return order != 0 ? order : Long.compare(ends[place], end);
         }
 
@@ -313,14 +328,17 @@ public final class History {
             return low;
         }
 
-        void insert(int place, KeyValue pair, long end) {
+        void insert(int place, KeyValue pair, byte[] key, long end) {
             if (size == pairs.length) {
                 pairs = Arrays.copyOf(pairs, 2 * size);
+                keys = Arrays.copyOf(keys, 2 * size);
                 ends = Arrays.copyOf(ends, 2 * size);
             }
             System.arraycopy(pairs, place, pairs, place + 1, size - place);
+            System.arraycopy(keys, place, keys, place + 1, size - place);
             System.arraycopy(ends, place, ends, place + 1, size - place);
             pairs[place] = pair;
+            keys[place] = key;
             ends[place] = end;
             size++;
             oldestEnd = Math.min(oldestEnd, end);
@@ -332,9 +350,10 @@ public final class History {
             var rest = new Chunk(generation);
             var half = size / 2;
             for (var i = half; i < size; i++) {
-                rest.insert(rest.size, pair(i), ends[i]);
+                rest.insert(rest.size, pair(i), keys[i], ends[i]);
             }
             Arrays.fill(pairs, half, size, null);
+            Arrays.fill(keys, half, size, null);
             size = half;
             return rest;
         }
@@ -345,7 +364,7 @@ public final class History {
             var left = 0L;
             for (var i = 0; i < size; i++) {
                 if (ends[i] > revision) {
-                    target.insert(target.size, pair(i), ends[i]);
+                    target.insert(target.size, pair(i), keys[i], ends[i]);
                 } else {
                     left += bytes(pair(i));
                 }

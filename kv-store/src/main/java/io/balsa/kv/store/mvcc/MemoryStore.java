@@ -203,7 +203,9 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
 
     @Override
     int indexOfRun(Bytes key) {
-        if (latest >= runs.size() || !runs.get(latest).hasJustFound(key)) {
+        if (latest >= runs.size()
+                || (latest > 0 && runs.get(latest).isAfter(key))
+                || (latest + 1 < runs.size() && !runs.get(latest + 1).isAfter(key))) {
             latest = super.indexOfRun(key);
         }
         return latest;

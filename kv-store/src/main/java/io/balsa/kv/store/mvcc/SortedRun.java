@@ -14,7 +14,7 @@ final class SortedRun {
     private static final int PAIRS_MAX = 512;
 
     /// The keys of `pairs`, for faster searches.
-    private final @Nullable Bytes[] keys = new Bytes[PAIRS_MAX];
+    private final byte[][] keys = new byte[PAIRS_MAX][];
 
     private final @Nullable KeyValue[] pairs = new KeyValue[PAIRS_MAX];
     private final long generation;
@@ -88,18 +88,14 @@ final class SortedRun {
         return requireNonNull(pairs[place]);
     }
 
-    Bytes firstKey() {
-        return keyAt(0);
+    /// Are all its keys after this one?
+    boolean isAfter(Bytes key) {
+        return compare(0, key) > 0;
     }
 
     @Nullable KeyValue get(Bytes key) {
         var place = place(key);
         return has(key, place) ? at(place) : null;
-    }
-
-    /// Did the latest search find `key`?
-    boolean hasJustFound(Bytes key) {
-        return has(key, latest);
     }
 
     /// Puts a pair in its place. Returns the replaced pair, if any.
@@ -109,7 +105,7 @@ final class SortedRun {
         if (overwritten == null) {
             System.arraycopy(keys, place, keys, place + 1, size - place);
             System.arraycopy(pairs, place, pairs, place + 1, size - place);
-            keys[place] = pair.key();
+            keys[place] = pair.key().array();
             size++;
         } else {
             bytes -= overwritten.bytes();
@@ -174,29 +170,29 @@ final class SortedRun {
 
     /// The place of the first key that is not before `key`, or the size if there is none.
     int place(Bytes key) {
-        var hint = latest;
-        if (has(key, hint)) {
-            return hint;
-        }
-        var low = 0;
-        var high = size;
+        // A write follows the read of its key, and a snapshot has one key after the other.
+        var hint = Math.min(latest, size);
+        var isLater = hint < size && compare(hint, key) < 0;
+        var low = isLater ? hint + 1 : 0;
+        var high = isLater ? size : hint;
+        var middle = isLater ? low : high - 1;
         while (low < high) {
-            var middle = (low + high) >>> 1;
-            if (keyAt(middle).compareTo(key) < 0) {
+            if (compare(middle, key) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
+            middle = (low + high) >>> 1;
         }
         latest = low;
         return low;
     }
 
     private boolean has(Bytes key, int place) {
-        return place < size && keyAt(place).equals(key);
+        return place < size && Arrays.equals(keys[place], key.array());
     }
 
-    private Bytes keyAt(int place) {
-        return requireNonNull(keys[place]);
+    private int compare(int place, Bytes key) {
+        return Arrays.compareUnsigned(keys[place], key.array());
     }
 }

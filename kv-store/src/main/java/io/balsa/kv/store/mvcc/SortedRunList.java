@@ -135,7 +135,7 @@ abstract class SortedRunList implements LatestPairs {
         var high = runs.size();
         while (low < high) {
             var middle = (low + high) >>> 1;
-            if (runs.get(middle).firstKey().compareTo(key) <= 0) {
+            if (!runs.get(middle).isAfter(key)) {
                 low = middle + 1;
             } else {
                 high = middle;
