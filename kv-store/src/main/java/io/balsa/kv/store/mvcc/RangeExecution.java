@@ -99,8 +99,8 @@ final class RangeExecution {
                 query.keys(),
                 pair -> {
                     if (query.filter().passes(pair)) {
-                        found.add(pair);
-                        budget.answer(1, bytes(query, pair));
+                        found.add(needed(query, pair));
+                        budget.answer(1, found.getLast().bytes());
                     }
                     return found.size() <= limit && budget.look(1) && budget.problem() == null;
                 });
@@ -119,20 +119,29 @@ final class RangeExecution {
         pairs.scan(
                 query.keys(),
                 pair -> {
-                    if (query.filter().passes(pair)) {
-                        if (best.size() <= limit) {
-                            best.add(pair);
-                        } else if (order.compare(pair, best.element()) < 0) {
-                            best.remove();
-                            best.add(pair);
+                    if (query.filter().passes(pair)
+                            && (best.size() <= limit || order.compare(pair, best.element()) < 0)) {
+                        if (best.size() > limit) {
+                            budget.takeBack(best.remove().bytes());
                         }
+                        var kept = needed(query, pair);
+                        best.add(kept);
+                        budget.answer(1, kept.bytes());
                     }
-                    return budget.look(1);
+                    return budget.look(1) && budget.problem() == null;
                 });
         var found = new ArrayList<KeyValue>(best);
         found.sort(order);
-        budget.answer(found.size(), found.stream().mapToLong(pair -> bytes(query, pair)).sum());
+
         return found;
+    }
+
+    /// What must be kept of a pair until the answer is made. The values of a store on disk may not
+    /// fit into memory.
+    private static KeyValue needed(RangeQuery query, KeyValue pair) {
+        return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
+                ? pair.withoutValue()
+                : pair;
     }
 
     private static long bytes(RangeQuery query, KeyValue pair) {

@@ -40,6 +40,11 @@ final class WorkBudget {
         return answerBytes >= 0;
     }
 
+    /// A pair of this size is not in the answer after all. Only call it while there is no problem.
+    void takeBack(long bytes) {
+        answerBytes += PAIR_BYTES + bytes;
+    }
+
     private static long left(long before, long cost) {
         return cost > before ? -1 : before - cost;
     }
