@@ -45,6 +45,11 @@ public final class KeyChangeLog {
         return content.lastRevision;
     }
 
+    /// About how much memory the pairs after all changes take. Only for the writing thread.
+    public long pairBytes() {
+        return Arrays.stream(content.blocks).mapToLong(block -> block.pairBytes).sum();
+    }
+
     /// The changes from `revision` on, in order. Returns as many complete revisions as have
     /// `changesMax` changes together, but at least one. Empty if the store has not reached
     /// `revision` yet.
@@ -176,6 +181,7 @@ public final class KeyChangeLog {
         final KeyValue[] pairs;
         final @Nullable KeyValue[] previous;
         volatile int size;
+        long pairBytes;
 
         Block(int capacity) {
             pairs = new KeyValue[capacity];
@@ -187,6 +193,7 @@ public final class KeyChangeLog {
             for (var change : changes.list()) {
                 pairs[end] = change.pair();
                 previous[end] = change.previous();
+                pairBytes += change.pair().heapBytes();
                 end++;
             }
             size = end;
@@ -244,6 +251,7 @@ public final class KeyChangeLog {
             System.arraycopy(previous, from, copy.previous, 0, size - from);
             Arrays.fill(copy.previous, 0, indexOf(revision + 1) - from, null);
             copy.size = size - from;
+            copy.pairBytes = Arrays.stream(pairs, from, size).mapToLong(KeyValue::heapBytes).sum();
             return copy;
         }
     }

@@ -21,6 +21,10 @@ public record KeyValue(
         long lease,
         int place) {
 
+    /// What a pair takes in memory beside its key and value: three objects and their arrays, and
+    /// its places in lists.
+    private static final long OVERHEAD_BYTES = 120;
+
     /// A pair without a lease, from a revision with one change.
     public KeyValue(Bytes key, Bytes value, long createRevision, long modRevision, long version) {
         this(key, value, createRevision, modRevision, version, 0, 0);
@@ -44,6 +48,11 @@ public record KeyValue(
     /// Bytes of key and value.
     public long bytes() {
         return (long) key.size() + value.size();
+    }
+
+    /// About how much memory it takes.
+    public long heapBytes() {
+        return OVERHEAD_BYTES + bytes();
     }
 
     /// The same without its value.

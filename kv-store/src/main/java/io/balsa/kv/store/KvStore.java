@@ -415,7 +415,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return store.freeSome();
     }
 
-    /// The approximate memory of all overwritten and deleted pairs.
+    /// About how much memory a compaction can free.
     public long historyBytes() {
         return store.historyBytes();
     }

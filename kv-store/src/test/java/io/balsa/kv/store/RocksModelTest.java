@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.command.CommandFormat;
 import io.balsa.kv.store.rocksdb.RocksPairs;
 
 import org.jspecify.annotations.Nullable;
@@ -77,5 +78,19 @@ class RocksModelTest extends ModelTest {
             view.writeTo(bytes);
         }
         return bytes.toByteArray();
+    }
+
+    /// Otherwise nothing is compacted while a store fills, and all of it stays in the heap.
+    @Test
+    void countsTheChangesInMemoryAsHistory() {
+        var rocks = create();
+        for (var i = 0; i < 2_000; i++) {
+            rocks.put("key-" + i, "v".repeat(1_000));
+        }
+        assertThat(rocks.store.historyBytes()).isBetween(2_000_000L, 2_500_000L);
+
+        rocks.apply(CommandFormat.encode(new Command.Compact(rocks.store.revision() - 99)));
+
+        assertThat(rocks.store.historyBytes()).isBetween(100_000L, 125_000L);
     }
 }

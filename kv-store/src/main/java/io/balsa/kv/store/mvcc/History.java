@@ -3,7 +3,6 @@ package io.balsa.kv.store.mvcc;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChangeLog;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 
@@ -19,9 +18,6 @@ import java.util.List;
 /// The latest pairs are not in here, so that reads of now cost nothing more than without a history.
 /// Confined to one thread, but for what [#freeze] returns.
 public final class History {
-    /// What an old pair takes in memory beside its key and value: three objects and their arrays,
-    /// its places here and in the [KeyChangeLog].
-    private static final long PAIR_BYTES = 120;
 
     private final List<Chunk> chunks = new ArrayList<>();
     private final Moment now = new Moment(chunks);
@@ -45,7 +41,7 @@ public final class History {
         var index = now.indexOfChunk(pair.key(), end);
         var chunk = own(index);
         chunk.insert(chunk.place(pair.key(), end), pair, pair.key().array(), end);
-        bytes += bytes(pair);
+        bytes += pair.heapBytes();
         if (chunk.isFull()) {
             chunks.add(index + 1, chunk.split());
             if (index < unswept && unswept < chunks.size()) {
@@ -124,10 +120,6 @@ public final class History {
             return copy;
         }
         return chunk;
-    }
-
-    private static long bytes(KeyValue pair) {
-        return PAIR_BYTES + pair.key().size() + pair.value().size();
     }
 
     /// Looks at old pairs one by one.
@@ -366,7 +358,7 @@ public final class History {
                 if (ends[i] > revision) {
                     target.insert(target.size, pair(i), keys[i], ends[i]);
                 } else {
-                    left += bytes(pair(i));
+                    left += pair(i).heapBytes();
                 }
             }
             return left;

@@ -49,6 +49,11 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     }
 
     @Override
+    public boolean isInMemory() {
+        return true;
+    }
+
+    @Override
     public long digest() {
         return digest;
     }

@@ -263,6 +263,20 @@ public final class MvccStore {
             }
         }
 
+        /// Drops what was compacted when the changes so far were stored. All deltas together may
+        /// not fit into memory.
+        public void compact(Revisions revisions) {
+            if (revisions.changesFrom() > restored.lastRevision()) {
+                restored.reset(new KeyChangeLog(revisions.changesFrom(), revisions.last()));
+            } else if (revisions.changesFrom() > restored.compactedRevision()) {
+                restored.compact(revisions.changesFrom());
+            }
+            history.compact(revisions.compacted());
+            while (history.sweep()) {
+                // Nobody waits for a turn here.
+            }
+        }
+
         /// Ends it.
         ///
         /// @param revisions those after the last change
@@ -270,12 +284,7 @@ public final class MvccStore {
         public void finish(Revisions revisions, List<Lease> stored) {
             revision = revisions.last();
             compactedRevision = revisions.compacted();
-            history.compact(compactedRevision);
-            if (revisions.changesFrom() > restored.lastRevision()) {
-                restored.reset(new KeyChangeLog(revisions.changesFrom(), revision));
-            } else if (revisions.changesFrom() > restored.compactedRevision()) {
-                restored.compact(revisions.changesFrom());
-            }
+            compact(revisions);
             restore(stored);
             log.reset(restored);
         }
@@ -309,9 +318,10 @@ public final class MvccStore {
         return isMore;
     }
 
-    /// The approximate memory of all pairs except the latest.
+    /// About how much memory a compaction can free: all pairs except the latest. If those are on
+    /// disk, also their copies among the changes.
     public long historyBytes() {
-        return history.bytes();
+        return history.bytes() + (latest.isInMemory() ? 0 : log.pairBytes());
     }
 
     /// The readable state, for this thread.

@@ -29,6 +29,9 @@ public interface OrderedStore extends LatestPairs {
     /// and readable by any thread.
     LatestPairs freeze();
 
+    /// Are the pairs in the heap? Then it costs nothing to keep one of them elsewhere, too.
+    boolean isInMemory();
+
     /// Removes everything.
     void clear();
 }

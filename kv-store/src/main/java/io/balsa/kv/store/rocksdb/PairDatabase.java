@@ -44,6 +44,12 @@ final class PairDatabase implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 << 20;
     private static final double FILTER_BITS = 10;
 
+    /// Writes go on in the others while one is written to a busy disk.
+    private static final int BUFFERS = 4;
+
+    /// Files reach the disk in such pieces, so that a sync of the Raft log waits for little.
+    private static final int SYNC_BYTES = 1 << 20;
+
     private final Cleaner cleaner = Cleaner.create();
     private final List<RocksObject> parts;
     private final WriteOptions unlogged;
@@ -74,6 +80,8 @@ final class PairDatabase implements AutoCloseable {
                         .setCreateIfMissing(true)
                         .setErrorIfExists(true)
                         .setWriteBufferSize(BUFFER_BYTES)
+                        .setMaxWriteBufferNumber(BUFFERS)
+                        .setBytesPerSync(SYNC_BYTES)
                         .setCompressionType(
                                 compresses
                                         ? CompressionType.LZ4_COMPRESSION

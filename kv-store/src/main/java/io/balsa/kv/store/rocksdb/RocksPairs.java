@@ -31,6 +31,9 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     /// The pair that was read last. A write often follows a read of the same key.
     private @Nullable KeyValue latest;
 
+    /// No key is after this one. A snapshot has its keys in order, so they need not be looked for.
+    private Bytes greatest = Bytes.EMPTY;
+
     private RocksPairs(PairDatabase database) {
         super(new ArrayList<>());
         this.database = database;
@@ -46,7 +49,7 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     @Override
     public @Nullable KeyValue get(Bytes key) {
         if (latest == null || !latest.key().equals(key)) {
-            latest = database.get(key, null);
+            latest = key.compareTo(greatest) > 0 ? null : database.get(key, null);
         }
         return latest;
     }
@@ -59,6 +62,11 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return false;
     }
 
     @Override
@@ -91,6 +99,12 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
         digest += StateHash.of(pair);
         if (sections.isEmpty()) {
             sections.add(Section.beginningAt(Bytes.EMPTY));
+        }
+        if (pair.key().compareTo(greatest) > 0) {
+            greatest = pair.key();
+            if (sections.getLast().isHalfFull()) { // To split it later, it would have to be read.
+                sections.add(Section.beginningAt(greatest));
+            }
         }
         var index = indexOfSection(pair.key());
         var section = sections.get(index).with(pair);
@@ -180,6 +194,7 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     public void clear() {
         removeAll(KeyRange.ALL);
         sections.clear();
+        greatest = Bytes.EMPTY;
     }
 
     @Override

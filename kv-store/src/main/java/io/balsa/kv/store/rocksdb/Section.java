@@ -18,6 +18,10 @@ record Section(Bytes first, long size, long bytes, long newest) {
         return size == PAIRS_MAX;
     }
 
+    boolean isHalfFull() {
+        return size >= PAIRS_MAX / 2;
+    }
+
     boolean hasRoomFor(Section next) {
         return size + next.size <= PAIRS_MAX / 2;
     }

@@ -26,6 +26,7 @@ public final class StateRestoration {
                             Pipeline.of(reader::changes));
             for (var delta = next(reader); delta != null; delta = next(reader)) {
                 redo(restored, reader);
+                restored.compact(delta.revisions());
                 header = delta;
             }
             restored.finish(header.revisions(), header.leases());
