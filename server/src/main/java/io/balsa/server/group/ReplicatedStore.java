@@ -80,12 +80,13 @@ public final class ReplicatedStore {
             Replica replica,
             RequestValidation validation,
             Listener listener,
-            RequestDeadlines deadlines) {
+            RequestDeadlines deadlines,
+            DeletionLimit deletions) {
         this(
                 replica,
                 validation,
                 listener,
-                new Workers(deadlines, new LargeReads(deadlines.patienceNanos())),
+                new Workers(deadlines, new LargeReads(deadlines.patienceNanos()), deletions),
                 new Options(Consistency.LINEARIZABLE, WriteTracer.NOTHING, () -> Caller.MEMBER));
     }
 
@@ -137,8 +138,9 @@ public final class ReplicatedStore {
     /// @param caller who needs the permission for a request
     private record Options(Consistency strongest, WriteTracer followed, Supplier<Caller> caller) {}
 
-    /// Threads and timers for requests.
-    private record Workers(RequestDeadlines deadlines, LargeReads largeReads) {}
+    /// Threads, timers and memory for requests.
+    private record Workers(
+            RequestDeadlines deadlines, LargeReads largeReads, DeletionLimit deletions) {}
 
     /// A member and its state machine.
     public record Replica(RaftNode<LazyResult> node, KvStore store, RestartedState restarted) {
@@ -178,15 +180,20 @@ public final class ReplicatedStore {
         }
         return ifPermitted(
                 new Command.Execute(command, own, validation.limits().work()),
-                permitted -> {
-                    var plain = CommandFormat.encode(permitted);
-                    var followed = options.followed.begin();
-                    if (followed == null) {
-                        return propose(plain, kind);
-                    }
-                    return propose(CommandFormat.withTrace(plain, followed.context()), kind)
-                            .whenComplete((_, failure) -> followed.end(failure));
-                });
+                permitted ->
+                        workers.deletions.ifWithin(
+                                this, command, () -> proposeTraced(permitted, kind)));
+    }
+
+    private CompletableFuture<StoreAnswer> proposeTraced(
+            Command command, RetryingRequest.Kind kind) {
+        var plain = CommandFormat.encode(command);
+        var followed = options.followed.begin();
+        if (followed == null) {
+            return propose(plain, kind);
+        }
+        return propose(CommandFormat.withTrace(plain, followed.context()), kind)
+                .whenComplete((_, failure) -> followed.end(failure));
     }
 
     /// Goes on with a command in the name of its caller. Nothing enters the log if he may not carry

@@ -17,8 +17,10 @@ import io.balsa.server.OpenPorts;
 import io.balsa.server.StartException;
 import io.balsa.server.backup.ScheduledBackups;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.etcd.WatchResponses;
 import io.balsa.server.group.AutomaticCompaction;
+import io.balsa.server.group.DeletionLimit;
 import io.balsa.server.group.DeltaSnapshots;
 import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupVersion;
@@ -104,7 +106,8 @@ public final class StartupSequence {
                         new Replica(node, replica),
                         new RequestValidation(config.limits().requests()),
                         metrics.storeListener(),
-                        deadlines);
+                        deadlines,
+                        deletionLimit());
         var plain = config.raft().options().hasLease() ? strict.withLeaseReads() : strict;
         var store = tracing == null ? plain : plain.following(tracing.writes());
         metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
@@ -156,6 +159,12 @@ public final class StartupSequence {
     private RequestDeadlines deadlines(ScheduledExecutorService clock) {
         var patience = PATIENCE_NANOS + 2 * config.timing().electionMinNanos();
         return new RequestDeadlines(clock, patience);
+    }
+
+    private DeletionLimit deletionLimit() {
+        return config.storage().engine() == Engine.MEMORY
+                ? DeletionLimit.NONE
+                : new DeletionLimit(config.history().bytes());
     }
 
     private Leases.Limits leaseLimits() {
