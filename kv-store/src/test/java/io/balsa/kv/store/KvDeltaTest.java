@@ -146,10 +146,26 @@ class KvDeltaTest {
         assertThat(store.store.delta()).isNull();
         save(store.store);
         for (var i = 0; i < 400; i++) {
-            store.put("key-" + i, "other".repeat(5));
+            store.put("key-" + i, "other".repeat(50));
         }
 
         assertThat(store.store.delta()).isNull();
+    }
+
+    /// A whole state holds its history, too.
+    @Test
+    void costsWhatChangedWhenFewKeysHaveALongHistory() throws IOException {
+        var store = store();
+        for (var i = 0; i < 5_500; i++) {
+            store.put("key-7", "value".repeat(5));
+            if (i == 5_000) {
+                save(store.store);
+            }
+        }
+        store.apply(CommandFormat.encode(new Compact(1_000)));
+
+        assertThat(save(store.store)).isTrue();
+        assertIsStored(store.store);
     }
 
     /// Older members may be sent it, too.

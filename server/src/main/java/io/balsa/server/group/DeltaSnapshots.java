@@ -50,6 +50,7 @@ public final class DeltaSnapshots {
     }
 
     private static boolean isWanted(KvStore store) {
-        return store.version() < KvStore.DELTA_VERSION && store.sizeBytes() >= STORE_BYTES_MIN;
+        return store.version() < KvStore.DELTA_VERSION
+                && store.sizeBytes() + store.historyBytes() >= STORE_BYTES_MIN;
     }
 }

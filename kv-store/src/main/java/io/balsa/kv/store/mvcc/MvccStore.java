@@ -62,7 +62,7 @@ public final class MvccStore {
 
     /// The changes since the newest snapshot; null if the next one must hold everything.
     public UnstoredChanges.@Nullable Frozen unstoredChanges() {
-        return unstored.freeze(log, latest.bytes());
+        return unstored.freeze(log, latest.bytes() + history.bytes());
     }
 
     /// The present state will be in a snapshot. Run what this returns when that is on disk, on any
@@ -182,7 +182,7 @@ public final class MvccStore {
         compactedRevision = revision;
         history.compact(revision);
         if (revision > log.compactedRevision()) {
-            unstored.onCompaction(log, latest.bytes());
+            unstored.onCompaction(log, revision, latest.bytes());
             log.compact(revision);
         }
     }

@@ -55,21 +55,29 @@ public final class UnstoredChanges {
         changedBytes += pair.bytes() + (old == null ? 0 : old.bytes());
     }
 
-    /// Changes of `log` are about to be removed.
+    /// The changes of `log` before `revision` are about to be removed.
     ///
     /// @param storeBytes the size of all pairs
-    void onCompaction(KeyChangeLog log, long storeBytes) {
+    void onCompaction(KeyChangeLog log, long revision, long storeBytes) {
         var since = stored;
         if (since == null) {
             return;
         }
         compacted.removeIf(kept -> kept.lastRevision() <= since.revision);
+        var first = since.revision + 1;
+        if (revision <= first) {
+            return;
+        }
         var keptMax =
                 Math.min(storeBytes / KEPT_PART, Runtime.getRuntime().maxMemory() / HEAP_PART);
         if (changedBytes - since.changedBytes > keptMax) {
             forget();
-        } else if (since.revision < log.lastRevision()) {
-            compacted.add(log.freeze());
+        } else {
+            var kept = log.freeze();
+            if (first > kept.compactedRevision()) {
+                kept.compact(first);
+            }
+            compacted.add(kept);
         }
     }
 
@@ -84,12 +92,6 @@ public final class UnstoredChanges {
     Runnable onView(long revision) {
         var place = new Place(revision, changedBytes);
         return () -> stored = place;
-    }
-
-    /// The present state was read from the newest snapshot.
-    void onRestored(long revision) {
-        compacted.clear();
-        onView(revision).run();
     }
 
     /// The changes since the newest snapshot; null if they are not known, or not much smaller than
