@@ -189,7 +189,7 @@ public final class History {
             var high = chunks.size();
             while (low < high) {
                 var middle = (low + high) >>> 1;
-                if (chunks.get(middle).compare(0, key, end) <= 0) {
+                if (!chunks.get(middle).isAfter(key, end)) {
                     low = middle + 1;
                 } else {
                     high = middle;
@@ -266,6 +266,9 @@ public final class History {
 
         int size;
 
+        /// The first of `keys`, so that a search for a chunk reads none of its arrays.
+        private byte[] firstKey = {};
+
         /// No pair in here ended before.
         long oldestEnd = Long.MAX_VALUE;
 
@@ -283,6 +286,7 @@ public final class History {
             copy.keys = keys.clone();
             copy.ends = ends.clone();
             copy.size = size;
+            copy.firstKey = firstKey;
             copy.oldestEnd = oldestEnd;
             copy.newestEnd = newestEnd;
             return copy;
@@ -300,7 +304,13 @@ public final class History {
             return requireNonNull(pairs[place]);
         }
 
-        int compare(int place, Bytes key, long end) {
+        /// Are all its pairs after one of `key` that ended at `end`?
+        boolean isAfter(Bytes key, long end) {
+            var order = Arrays.compareUnsigned(firstKey, key.array());
+            return order == 0 ? ends[0] > end : order > 0;
+        }
+
+        private int compare(int place, Bytes key, long end) {
             var order = Arrays.compareUnsigned(keys[place], key.array());
             return order != 0 ? order : Long.compare(ends[place], end);
         }
@@ -331,6 +341,9 @@ public final class History {
             System.arraycopy(ends, place, ends, place + 1, size - place);
             pairs[place] = pair;
             keys[place] = key;
+            if (place == 0) {
+                firstKey = key;
+            }
             ends[place] = end;
             size++;
             oldestEnd = Math.min(oldestEnd, end);
