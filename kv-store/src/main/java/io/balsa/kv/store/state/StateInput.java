@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /// Reads big-endian numbers and bytes from a stream. A start reads millions of them, so this costs
 /// less than the JDK's streams, which lock and read byte by byte.
@@ -105,9 +106,7 @@ final class StateInput extends InputStream {
         }
         if (length <= buffer.length) {
             var place = take(length);
-            var bytes = new byte[length];
-            System.arraycopy(buffer, place, bytes, 0, length);
-            return Bytes.owning(bytes);
+            return Bytes.owning(Arrays.copyOfRange(buffer, place, place + length));
         }
         var bytes = readNBytes(length); // Takes no more memory than the stream has bytes.
         if (bytes.length < length) {

@@ -8,7 +8,8 @@ import java.util.zip.CRC32C;
 
 /// The content of a snapshot from front to back. The checksum of the whole is verified at the end.
 final class SnapshotStream extends InputStream {
-    private static final int BUFFER_BYTES = 1 << 20;
+    /// Small, so that the bytes stay in the processor's cache from the file to their reader.
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final SnapshotFile file;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
