@@ -23,6 +23,7 @@ import io.balsa.cli.keys.WatchKeysCommand;
 import io.balsa.cli.lease.LeaseCommand;
 import io.balsa.cli.lock.ElectCommand;
 import io.balsa.cli.lock.LockCommand;
+import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.migrate.MigrateCommand;
 import io.balsa.cli.serve.EtcdCommand;
 import io.balsa.cli.serve.ServeCommand;
@@ -111,17 +112,23 @@ public final class Main {
                     Map.entry("bench", BenchCommand.class),
                     Map.entry("completion", CompletionCommand.class));
 
+    private static final List<String> SERVING = List.of("serve", "etcd", "demo");
+
     private Main() {}
 
     public static void main(String[] arguments) {
-        Thread.ofPlatform().daemon().start(Main::openJars);
+
         System.exit(exitCode(arguments));
     }
 
-    /// Libraries search for optional parts, and the first search opens all jars. It is done by the
-    /// time they do.
-    private static void openJars() {
-        var _ = ClassLoader.getSystemResource("META-INF/none");
+    /// Prepares the libraries while the command line is built. Nobody else may use them meanwhile,
+    /// because two threads that initialize classes can wait for each other.
+    private static void prepareLibraries(List<String> arguments) {
+        Logging.applyToCommand();
+        // A member sets up another log before Netty may ask for one.
+        if (!arguments.isEmpty() && !SERVING.contains(arguments.getFirst())) {
+            CommandLineClient.preload();
+        }
     }
 
     /// An error must end the process too, even if other threads are running.
@@ -137,10 +144,11 @@ public final class Main {
                     return tell(failure.remedy("Set LC_ALL=C.UTF-8."), commandLine(), given);
                 }
             }
+            var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
             var line = commandLine(given);
-            Logging.applyToCommand();
+            libraries.join();
             return line.execute(arguments);
-        } catch (Error failure) {
+        } catch (Error | InterruptedException failure) {
             failure.printStackTrace();
             return ExitCode.FAILED;
         }

@@ -14,10 +14,15 @@ import io.balsa.client.WatchQuery;
 import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.Role;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.netty.NettyChannelBuilder;
 
 import java.io.PrintWriter;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,6 +61,16 @@ public final class CommandLineClient implements AutoCloseable {
                 BalsaClient.of(connection.clientOptions(timeout)),
                 connection.endpoints(),
                 ProgressBar.to(err));
+    }
+
+    /// Initializes much of what the first request needs. Connects to nobody.
+    public static void preload() {
+        Thread.startVirtualThread(InetAddress::getLoopbackAddress);
+        BalsaClient.of("localhost:1").close();
+        NettyChannelBuilder.forAddress("localhost", 1).usePlaintext();
+        var _ = KVGrpc.getRangeMethod();
+        var _ = AdminServiceGrpc.getServiceDescriptor();
+        var _ = LoadBalancerRegistry.getDefaultRegistry();
     }
 
     /// The members to ask, in the given order.
