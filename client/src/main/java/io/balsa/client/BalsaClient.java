@@ -23,7 +23,7 @@ public final class BalsaClient implements AutoCloseable {
         this.callContext = callContext;
         this.writer = new ExactlyOnceWriter(callContext);
         this.renewals = new LeaseRenewals(callContext);
-        this.recipes = new Recipes(asyncKeys(), asyncLeases());
+        this.recipes = new Recipes(asyncKeys(), asyncLeases(), callContext.runtime());
     }
 
     /// A client with default options, for the group to which `endpoints` belong.

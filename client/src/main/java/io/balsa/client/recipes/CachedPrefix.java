@@ -5,16 +5,21 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.client.AsyncKeys;
+import io.balsa.client.CallFailure;
+import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyFollower;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.ClientRuntime;
+import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +39,13 @@ public final class CachedPrefix implements AutoCloseable {
     private static final long ASK_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AsyncKeys keys;
+    private final ClientRuntime runtime;
     private final KeyRange range;
     private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
+    private volatile boolean hasEnded;
 
     // What follows is guarded by this.
+    private final List<Waiter> waiters = new ArrayList<>();
     private SortedMap<ByteString, KeyValue> pairs = newMap();
     private long revision;
     private @Nullable State state;
@@ -48,19 +56,26 @@ public final class CachedPrefix implements AutoCloseable {
     /// @param pairs by key, in the order of their bytes
     public record State(long revision, SortedMap<ByteString, KeyValue> pairs) {}
 
-    private CachedPrefix(AsyncKeys keys, KeyRange range) {
+    private record Waiter(long revision, CompletableFuture<Void> reached) {}
+
+    private CachedPrefix(AsyncKeys keys, ClientRuntime runtime, KeyRange range) {
         this.keys = keys;
+        this.runtime = runtime;
         this.range = range;
     }
 
     /// Completes when the copy is there.
-    static CompletableFuture<CachedPrefix> open(AsyncKeys keys, KeyRange range) {
-        var cache = new CachedPrefix(keys, range);
+    static CompletableFuture<CachedPrefix> open(
+            AsyncKeys keys, ClientRuntime runtime, KeyRange range) {
+        var cache = new CachedPrefix(keys, runtime, range);
         return keys.follow(range, cache.new Changes())
                 .thenApply(follower -> {
                     synchronized (cache) {
                         cache.follower = follower;
                     }
+                    Results.ignore(
+                            follower.end()
+                                    .whenComplete((nothing, thrown) -> cache.hasEnded = true));
                     return cache;
                 });
     }
@@ -105,23 +120,41 @@ public final class CachedPrefix implements AutoCloseable {
     /// write.
     ///
     /// @return false if it does not after so long
-    public synchronized boolean await(long revision, Duration patience) {
-        var end = System.nanoTime() + patience.toNanos();
+    public boolean await(long revision, Duration patience) {
+        var reached = awaitAsync(revision);
         try {
-            while (this.revision < revision) {
-                var left = end - System.nanoTime();
-                if (left <= 0) {
-                    return false;
-                }
-                if (follower != null) {
-                    follower.askForProgress();
-                }
-                NANOSECONDS.timedWait(this, Math.min(left, ASK_NANOS));
-            }
-            return true;
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
+            return BlockingCalls.read(
+                    reached.thenApply(nothing -> true)
+                            .completeOnTimeout(false, patience.toNanos(), NANOSECONDS));
+        } catch (CallFailure endedOrInterrupted) {
             return false;
+        } finally {
+            reached.cancel(false);
+        }
+    }
+
+    /// The same without a thread that waits, for as long as it takes. Cancelling the future gives
+    /// up. It fails if the copy is no longer kept up to date.
+    public synchronized CompletableFuture<Void> awaitAsync(long revision) {
+        if (this.revision >= revision) {
+            return CompletableFuture.completedFuture(null);
+        }
+        var waiter = new Waiter(revision, new CompletableFuture<>());
+        waiters.add(waiter);
+        askForProgress(waiter);
+        return waiter.reached;
+    }
+
+    private synchronized void askForProgress(Waiter waiter) {
+        if (waiter.reached.isDone() || revision >= waiter.revision) {
+            waiters.remove(waiter);
+        } else if (follower == null || hasEnded) {
+            waiters.remove(waiter);
+            var ended = new CallFailure(FailureReason.CLOSED, "the cache has ended", false);
+            runtime.start(() -> waiter.reached.completeExceptionally(ended));
+        } else {
+            follower.askForProgress();
+            runtime.startAfter(ASK_NANOS, () -> askForProgress(waiter));
         }
     }
 
@@ -168,7 +201,13 @@ public final class CachedPrefix implements AutoCloseable {
     private void move(long reached) {
         revision = Math.max(revision, reached);
         state = null;
-        notifyAll();
+        for (var each = waiters.iterator(); each.hasNext(); ) {
+            var waiter = each.next();
+            if (waiter.revision <= revision) {
+                each.remove();
+                runtime.start(() -> waiter.reached.complete(null)); // What follows it may block.
+            }
+        }
     }
 
     private final class Changes implements KeyFollower.Listener {

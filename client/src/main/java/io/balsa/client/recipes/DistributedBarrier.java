@@ -27,34 +27,52 @@ public final class DistributedBarrier {
 
     /// Makes others wait from now on. It stays when this process ends.
     public void set() {
-        Results.ignore(BlockingCalls.change(keys.put(name, "")));
+        Results.ignore(BlockingCalls.change(setAsync()));
+    }
+
+    /// The same without a thread that waits.
+    public CompletableFuture<Void> setAsync() {
+        return keys.put(name, "").thenAccept(Results::ignore);
     }
 
     /// Lets everybody through who waits, or comes later.
     public void lift() {
-        Results.ignore(BlockingCalls.change(keys.delete(KeyRange.of(name))));
+        Results.ignore(BlockingCalls.change(liftAsync()));
+    }
+
+    /// The same without a thread that waits.
+    public CompletableFuture<Void> liftAsync() {
+        return keys.delete(KeyRange.of(name)).thenAccept(Results::ignore);
     }
 
     /// Waits until the barrier is not there.
     ///
     /// @return false if it was still there after so long
     public boolean await(Duration patience) {
-        var lifted = new CompletableFuture<Boolean>();
-        look(lifted);
+        var lifted = awaitAsync();
         try {
             return BlockingCalls.read(
-                    lifted.copy().completeOnTimeout(false, patience.toNanos(), NANOSECONDS));
+                    lifted.thenApply(nothing -> true)
+                            .completeOnTimeout(false, patience.toNanos(), NANOSECONDS));
         } finally {
             lifted.cancel(false);
         }
     }
 
-    private void look(CompletableFuture<Boolean> lifted) {
+    /// The same without a thread that waits, for as long as it takes. Cancelling the future gives
+    /// up.
+    public CompletableFuture<Void> awaitAsync() {
+        var lifted = new CompletableFuture<Void>();
+        look(lifted);
+        return lifted;
+    }
+
+    private void look(CompletableFuture<Void> lifted) {
         Results.ignore(
                 keys.range(RangeQuery.of(KeyRange.of(name)))
                         .thenAccept(page -> {
                             if (page.first().isEmpty()) {
-                                lifted.complete(true);
+                                lifted.complete(null);
                             } else {
                                 watch(lifted, page.origin().revision() + 1);
                             }
@@ -65,14 +83,14 @@ public final class DistributedBarrier {
                         }));
     }
 
-    private void watch(CompletableFuture<Boolean> lifted, long revision) {
+    private void watch(CompletableFuture<Void> lifted, long revision) {
         var watch =
                 keys.watch(
                         WatchQuery.of(KeyRange.of(name)).from(revision),
                         changes -> {
                             if (changes.changes().stream()
                                     .anyMatch(KeyChanges.Change::isDeletion)) {
-                                lifted.complete(true);
+                                lifted.complete(null);
                             }
                         });
         Results.ignore(lifted.whenComplete((answer, failure) -> watch.close()));

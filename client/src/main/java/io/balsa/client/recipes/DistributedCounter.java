@@ -3,13 +3,19 @@ package io.balsa.client.recipes;
 import com.google.protobuf.ByteString;
 
 import io.balsa.client.AsyncKeys;
+import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyValue;
+import io.balsa.client.KvResponse.Committed;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Results;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 /// A number that many processes change, written as text. It is 0 until somebody changes it.
 ///
@@ -33,13 +39,47 @@ public final class DistributedCounter {
     /// @return the sum
     /// @throws ArithmeticException if that is too large
     public long add(long difference) {
-        while (true) {
-            var now = read();
-            var sum = Math.addExact(number(now), difference);
-            if (replace(now, sum)) {
-                return sum;
-            }
+        var sum = addAsync(difference);
+        try {
+            return BlockingCalls.change(sum);
+        } catch (CallFailure failure) {
+            // A sum that is too large, or a key that is no counter, is no failure of a call.
+            throw failure.getCause() instanceof ExecutionException wrapped
+                            && wrapped.getCause() instanceof RuntimeException own
+                    ? own
+                    : failure;
+        } finally {
+            sum.cancel(false);
         }
+    }
+
+    /// The same without a thread that waits. Cancelling the future ends the attempts, but the last
+    /// one may still succeed.
+    public CompletableFuture<Long> addAsync(long difference) {
+        var result = new CompletableFuture<Long>();
+        attempt(difference, result);
+        return result;
+    }
+
+    private void attempt(long difference, CompletableFuture<Long> result) {
+        Results.ignore(
+                keys.get(name)
+                        .thenCompose(now -> addTo(now, difference))
+                        .whenComplete((sum, thrown) -> {
+                            if (thrown != null) {
+                                result.completeExceptionally(FailureCauses.of(thrown));
+                            } else if (sum.isPresent()) {
+                                result.complete(sum.get());
+                            } else if (!result.isDone()) {
+                                attempt(difference, result);
+                            }
+                        }));
+    }
+
+    /// Completes with the sum, or with nothing if somebody else was faster.
+    private CompletableFuture<Optional<Long>> addTo(Optional<KeyValue> read, long difference) {
+        var sum = Math.addExact(number(read), difference);
+        return replace(read, sum).thenApply(isDone -> isDone ? Optional.of(sum) : Optional.empty());
     }
 
     /// Sets the number if it is as expected.
@@ -51,7 +91,7 @@ public final class DistributedCounter {
             if (number(now) != expected) {
                 return false;
             }
-            if (replace(now, update)) {
+            if (BlockingCalls.change(replace(now, update))) {
                 return true;
             }
         }
@@ -69,11 +109,11 @@ public final class DistributedCounter {
         }
     }
 
-    private boolean replace(Optional<KeyValue> read, long update) {
+    private CompletableFuture<Boolean> replace(Optional<KeyValue> read, long update) {
         var since = read.map(KeyValue::modRevision).orElse(0L);
         var change =
                 Transaction.when(Condition.unchangedSince(ByteString.copyFromUtf8(name), since))
                         .then(Operation.put(name, "" + update));
-        return BlockingCalls.change(keys.commit(change)).succeeded();
+        return keys.commit(change).thenApply(Committed::succeeded);
     }
 }

@@ -4,10 +4,12 @@ import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
 import io.balsa.client.KeyRange;
 import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.recipes.LocksOfThreads.Access;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /// Locks, elections, services, settings: see [io.balsa.client.BalsaClient#recipes].
@@ -21,18 +23,25 @@ public final class Recipes {
 
     private final AsyncKeys keys;
     private final AsyncLeases leases;
+    private final ClientRuntime runtime;
     private final Duration ttl;
     private final LocksOfThreads locksOfThreads;
 
     /// For the client, which has one.
-    public Recipes(AsyncKeys keys, AsyncLeases leases) {
-        this(keys, leases, TTL, new LocksOfThreads());
+    @SuppressWarnings("exports") // Only the client calls it.
+    public Recipes(AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime) {
+        this(keys, leases, runtime, TTL, new LocksOfThreads());
     }
 
     private Recipes(
-            AsyncKeys keys, AsyncLeases leases, Duration ttl, LocksOfThreads locksOfThreads) {
+            AsyncKeys keys,
+            AsyncLeases leases,
+            ClientRuntime runtime,
+            Duration ttl,
+            LocksOfThreads locksOfThreads) {
         this.keys = keys;
         this.leases = leases;
+        this.runtime = runtime;
         this.ttl = ttl;
         this.locksOfThreads = locksOfThreads;
     }
@@ -41,7 +50,7 @@ public final class Recipes {
     /// no member hears; 15 s by default. During an election of a leader no process can prove that
     /// it lives, so choose several seconds.
     public Recipes withTtl(Duration ttl) {
-        return new Recipes(keys, leases, ttl, locksOfThreads);
+        return new Recipes(keys, leases, runtime, ttl, locksOfThreads);
     }
 
     /// A lock that one thread of all processes holds at a time.
@@ -108,11 +117,22 @@ public final class Recipes {
         return new Configuration<>(cache(prefix), prefix, reader);
     }
 
+    /// The same without a thread that waits.
+    public <T> CompletableFuture<Configuration<T>> configurationAsync(
+            String prefix, Function<Settings, T> reader) {
+        return cacheAsync(prefix).thenApply(cache -> new Configuration<>(cache, prefix, reader));
+    }
+
     /// A copy of all keys that start with `prefix`, in this process.
     ///
     /// @throws io.balsa.client.CallFailure if no member answers
     public CachedPrefix cache(String prefix) {
-        return BlockingCalls.read(CachedPrefix.open(keys, KeyRange.startingWith(prefix)));
+        return BlockingCalls.read(cacheAsync(prefix));
+    }
+
+    /// The same without a thread that waits.
+    public CompletableFuture<CachedPrefix> cacheAsync(String prefix) {
+        return CachedPrefix.open(keys, runtime, KeyRange.startingWith(prefix));
     }
 
     Acquisition acquire(List<Queue> queues, String value) {
@@ -125,6 +145,10 @@ public final class Recipes {
 
     AsyncLeases leases() {
         return leases;
+    }
+
+    ClientRuntime runtime() {
+        return runtime;
     }
 
     Duration ttl() {

@@ -1,18 +1,16 @@
 package io.balsa.client.recipes;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import com.google.protobuf.ByteString;
 
-import io.balsa.client.CallFailure;
+import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
-import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /// A service that says where it is, for as long as it is healthy.
@@ -27,12 +25,10 @@ public final class Registration implements AutoCloseable {
     private final ByteString key;
     private final ServiceInstance instance;
     private final BooleanSupplier isHealthy;
-    private final Thread thread;
 
-    private final CountDownLatch end = new CountDownLatch(1);
-
-    /// Guarded by this.
+    // What follows is guarded by this.
     private @Nullable KeptLease lease;
+    private boolean isClosed;
 
     private Registration(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
@@ -40,16 +36,27 @@ public final class Registration implements AutoCloseable {
         this.key = ByteString.copyFromUtf8(key);
         this.instance = instance;
         this.isHealthy = isHealthy;
-        this.thread = new Thread(this::run, "balsa-registration");
-        thread.setDaemon(true);
     }
 
-    static Registration begin(
+    /// Completes after the first look. Cancelling it gives up.
+    static CompletableFuture<Registration> begin(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         var registration = new Registration(recipes, key, instance, isHealthy);
-        registration.look();
-        registration.thread.start();
-        return registration;
+        var result = new CompletableFuture<Registration>();
+        Results.ignore(
+                registration
+                        .look()
+                        .whenComplete((nothing, thrown) -> {
+                            if (thrown != null) {
+                                result.completeExceptionally(FailureCauses.of(thrown));
+                            } else {
+                                registration.lookLater();
+                                if (!result.complete(registration)) {
+                                    registration.revoke(registration.end());
+                                }
+                            }
+                        }));
+        return result;
     }
 
     public ServiceInstance instance() {
@@ -61,49 +68,45 @@ public final class Registration implements AutoCloseable {
         return lease != null && lease.state() != LeaseState.LOST;
     }
 
-    private void run() {
-        while (pause()) {
-            try {
-                look();
-            } catch (CallFailure failure) {
-                // The next look may find a member.
-            }
-        }
+    private void lookLater() {
+        recipes.runtime().startAfter(recipes.ttl().toNanos() / LOOKS, this::lookAgain);
     }
 
-    /// Returns whether to go on.
-    private boolean pause() {
-        try {
-            return !end.await(recipes.ttl().toNanos() / LOOKS, NANOSECONDS);
-        } catch (InterruptedException nobodyDoesThat) {
-            return false;
+    /// Goes on after a failure, because the next look may find a member.
+    private void lookAgain() {
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
         }
+        Results.ignore(
+                look().whenComplete((nothing, thrown) -> {
+                    if (thrown == null || !FailureCauses.isCall(thrown, FailureReason.CLOSED)) {
+                        lookLater();
+                    }
+                }));
     }
 
     /// Makes the group know what is the case.
-    private void look() {
-        var isWanted = isHealthy();
-        if (isWanted == isRegistered()) {
-            return;
+    private CompletableFuture<Void> look() {
+        if (!isHealthy()) {
+            revoke(takeLease());
+        } else if (!isRegistered()) {
+            return recipes.leases().keep(recipes.ttl(), state -> {}).thenCompose(this::register);
         }
-        if (!isWanted) {
-            unregister();
-            return;
-        }
-        var fresh = BlockingCalls.change(recipes.leases().keep(recipes.ttl(), state -> {}));
-        try {
-            var value = ByteString.copyFromUtf8(InstanceFormat.write(instance));
-            Results.ignore(BlockingCalls.change(recipes.keys().put(key, value, fresh.id())));
-        } catch (CallFailure failure) {
-            fresh.close();
-            throw failure;
-        }
-        synchronized (this) {
-            lease = fresh;
-        }
-        if (end.getCount() == 0) {
-            unregister();
-        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Void> register(KeptLease fresh) {
+        var value = ByteString.copyFromUtf8(InstanceFormat.write(instance));
+        return recipes.keys()
+                .put(key, value, fresh.id())
+                .thenAccept(Results::ignore)
+                .whenComplete((nothing, thrown) -> {
+                    if (thrown != null || !adopt(fresh)) {
+                        revoke(fresh);
+                    }
+                });
     }
 
     private boolean isHealthy() {
@@ -114,21 +117,38 @@ public final class Registration implements AutoCloseable {
         }
     }
 
-    private void unregister() {
-        KeptLease ended;
-        synchronized (this) {
-            ended = lease;
-            lease = null;
-        }
+    /// Returns false if it was closed meanwhile.
+    private synchronized boolean adopt(KeptLease fresh) {
+        lease = isClosed ? null : fresh;
+        return !isClosed;
+    }
+
+    private synchronized @Nullable KeptLease takeLease() {
+        var taken = lease;
+        lease = null;
+        return taken;
+    }
+
+    /// Returns the lease that is left to revoke.
+    private synchronized @Nullable KeptLease end() {
+        isClosed = true;
+        return takeLease();
+    }
+
+    /// If no member hears of it, the lease ends when its time is over.
+    private void revoke(@Nullable KeptLease ended) {
         if (ended != null) {
-            ended.close();
+            ended.stop();
+            Results.ignore(recipes.leases().revoke(ended.id()));
         }
     }
 
     /// Says that the service is no longer there.
     @Override
     public void close() {
-        end.countDown();
-        unregister();
+        var last = end();
+        if (last != null) {
+            last.close();
+        }
     }
 }

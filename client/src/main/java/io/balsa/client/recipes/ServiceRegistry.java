@@ -1,9 +1,11 @@
 package io.balsa.client.recipes;
 
 import io.balsa.client.KeyValue;
+import io.balsa.client.call.BlockingCalls;
 
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /// Services that say where they are, and those who look for them.
@@ -46,6 +48,20 @@ public final class ServiceRegistry {
             String address,
             Map<String, String> metadata,
             BooleanSupplier isHealthy) {
+        var registration = registerAsync(service, address, metadata, isHealthy);
+        try {
+            return BlockingCalls.change(registration);
+        } finally {
+            registration.cancel(false);
+        }
+    }
+
+    /// The same without a thread that waits. Cancelling the future gives up.
+    public CompletableFuture<Registration> registerAsync(
+            String service,
+            String address,
+            Map<String, String> metadata,
+            BooleanSupplier isHealthy) {
         if (service.contains("/")) {
             throw new IllegalArgumentException("a service has no slash in its name: " + service);
         }
@@ -71,9 +87,16 @@ public final class ServiceRegistry {
     ///
     /// @throws io.balsa.client.CallFailure if no member answers
     public ServiceInstances discover(String service) {
+        return BlockingCalls.read(discoverAsync(service));
+    }
+
+    /// The same without a thread that waits.
+    public CompletableFuture<ServiceInstances> discoverAsync(String service) {
         var prefix = prefix(service);
-        return new ServiceInstances(
-                recipes.cache(prefix), pair -> instance(service, prefix.length(), pair));
+        return recipes.cacheAsync(prefix)
+                .thenApply(cache ->
+                        new ServiceInstances(
+                                cache, pair -> instance(service, prefix.length(), pair)));
     }
 
     private static ServiceInstance instance(String service, int prefixLength, KeyValue pair) {
