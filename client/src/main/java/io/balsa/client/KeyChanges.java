@@ -31,9 +31,13 @@ public record KeyChanges(long revision, List<Change> changes) {
         }
     }
 
+    /// etcd puts its latest revision into the header, even if more changes up to it will follow.
     static KeyChanges of(WatchResponse response) {
-        return new KeyChanges(
-                response.getHeader().getRevision(),
-                response.getEventsList().stream().map(Change::of).toList());
+        var changes = response.getEventsList().stream().map(Change::of).toList();
+        var revision =
+                changes.isEmpty()
+                        ? response.getHeader().getRevision()
+                        : changes.get(changes.size() - 1).now().modRevision();
+        return new KeyChanges(revision, changes);
     }
 }

@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// All that the client does with a group of Balsa, it does with etcd.
 class EtcdContractTest {
@@ -186,6 +188,23 @@ class EtcdContractTest {
         assertThat(seen.get(1).previous().orElseThrow().text()).isEqualTo("1");
         assertThat(seen.get(2).isDeletion()).isTrue();
         requireNonNull(subscriber.subscription).cancel();
+    }
+
+    /// etcd sends a watch that is behind 1,000 revisions at a time, under its latest revision.
+    @ParameterizedTest
+    @EnumSource
+    void claimsNoRevisionWhoseChangesAreStillToCome(Kind kind) throws Exception {
+        var keys = client(kind).asyncKeys();
+        for (var round = 0; round < 11; round++) {
+            var puts = Stream.generate(() -> keys.put("a", "")).limit(100).toList();
+            puts.forEach(CompletableFuture::join);
+        }
+
+        var shown = new CompletableFuture<KeyChanges>();
+        group.keep(keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), shown::complete));
+
+        var first = shown.get(60, TimeUnit.SECONDS);
+        assertThat(first.revision()).isEqualTo(first.changes().getLast().now().modRevision());
     }
 
     private static final class OneByOne implements Flow.Subscriber<KeyChanges> {
