@@ -196,6 +196,10 @@ public final class KeyWatch implements AutoCloseable {
                 cancel(response.getCancelReason()); // It has no room, so onError asks the next one.
                 return;
             }
+            if (GrpcFailures.isLoginExpired(response.getCancelReason())) {
+                cancel(response.getCancelReason()); // The next attempt logs in again.
+                return;
+            }
             if (response.getCanceled()) {
                 end.completeExceptionally(reason(response));
                 cancel();

@@ -5,6 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.raft.testkit.network.FreePorts;
 
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,36 @@ class KeyWatchTest {
             assertThat(watch.end()).isNotDone();
         }
         assertThat(shown).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void logsInAgainWhenItsTokenHasEnded() throws Exception {
+        var server = group.alone();
+        var root = new ClientOptions.Login("root", "secret");
+        var users = group.client(List.of(server)).asyncUsers();
+        users.add(root).join();
+        users.addRole("root").join();
+        users.grantRole("root", "root").join();
+        users.enable().join();
+        var proxy = group.keep(new FaultProxy());
+        proxy.pointTo(server.clientAddress().port());
+        var writer = clientOf(root, server.clientAddress().port());
+        var first = writer.keys().put("k", "1").origin().revision();
+        var watch = clientOf(root, proxy.port()).asyncKeys().watch(KEY.from(first), this::add);
+        LiveGroup.await(() -> count() == 1);
+
+        proxy.cut();
+        writer.asyncUsers().changePassword(root).join(); // That ends all tokens of the user.
+        writer.keys().put("k", "2");
+        proxy.heal();
+
+        LiveGroup.await(() -> count() == 2 || watch.end().isDone());
+        assertThat(watch.end()).isNotDone();
+    }
+
+    private BalsaClient clientOf(ClientOptions.Login login, int port) {
+        return group.client(
+                ClientOptions.of("127.0.0.1:" + port).within(LiveGroup.PATIENCE).withLogin(login));
     }
 
     @Test

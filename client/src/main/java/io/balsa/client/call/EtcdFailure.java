@@ -11,6 +11,9 @@ import java.util.Map;
 ///
 /// @param mayHaveHappened may a write with this answer have been applied?
 record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
+    static final String INVALID_TOKEN = "invalid auth token";
+    static final String OLD_TOKEN = "revision of auth store is old";
+
     private static final String PREFIX = "etcdserver: ";
     private static final String TIMED_OUT = "request timed out";
 
@@ -24,8 +27,8 @@ record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
                     Map.entry("mvcc: database space exceeded", FailureReason.STORE_FULL),
                     Map.entry("requested lease not found", FailureReason.NOT_FOUND),
                     Map.entry("member not found", FailureReason.UNKNOWN_MEMBER),
-                    Map.entry("invalid auth token", FailureReason.LOGIN_EXPIRED),
-                    Map.entry("revision of auth store is old", FailureReason.LOGIN_EXPIRED),
+                    Map.entry(INVALID_TOKEN, FailureReason.LOGIN_EXPIRED),
+                    Map.entry(OLD_TOKEN, FailureReason.LOGIN_EXPIRED),
                     Map.entry("user name is empty", FailureReason.UNAUTHENTICATED),
                     Map.entry(
                             "authentication failed, invalid user ID or password",

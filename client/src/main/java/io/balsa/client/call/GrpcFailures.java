@@ -53,12 +53,18 @@ public final class GrpcFailures {
                     .at(endpoint);
         }
         return new CallFailure(
-                        reason(detail, status),
+                        isLoginExpired(said) ? FailureReason.LOGIN_EXPIRED : reason(detail, status),
                         words,
                         changes && detail.getMayHaveHappened(),
                         detail.hasLeader() ? detail.getLeader() : null,
                         thrown)
                 .at(endpoint);
+    }
+
+    /// Does this message of a member say that it no longer accepts the client's token?
+    public static boolean isLoginExpired(String message) {
+        return message.endsWith(EtcdFailure.INVALID_TOKEN)
+                || message.endsWith(EtcdFailure.OLD_TOKEN);
     }
 
     private static String silence(Status status, Endpoint endpoint, String words) {

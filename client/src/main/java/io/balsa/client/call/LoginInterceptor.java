@@ -4,6 +4,7 @@ import io.balsa.client.ClientOptions.Login;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthenticateRequest;
 import io.balsa.wire.etcd.AuthenticateResponse;
+import io.balsa.wire.etcd.WatchResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -84,6 +85,16 @@ final class LoginInterceptor implements ClientInterceptor {
     private final class Listening<A> extends SimpleForwardingClientCallListener<A> {
         Listening(ClientCall.Listener<A> listener) {
             super(listener);
+        }
+
+        /// A watch is refused in a message, and its call goes on.
+        @Override
+        public void onMessage(A message) {
+            if (message instanceof WatchResponse response
+                    && GrpcFailures.isLoginExpired(response.getCancelReason())) {
+                forget();
+            }
+            super.onMessage(message);
         }
 
         @Override
