@@ -27,6 +27,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /// A copy of all keys with a prefix, in this process.
@@ -43,6 +45,9 @@ public final class CachedPrefix implements AutoCloseable {
     private final KeyRange range;
     private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean hasEnded;
+
+    /// Held while listeners are told, so that none hears an older state after a newer one.
+    private final Lock telling = new ReentrantLock();
 
     // What follows is guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
@@ -112,8 +117,13 @@ public final class CachedPrefix implements AutoCloseable {
     /// Tells a listener the state, now and after every change. Several changes may come as one. It
     /// may block: the next ones then wait.
     public void onChange(Consumer<State> listener) {
-        listeners.add(listener);
-        listener.accept(state());
+        telling.lock();
+        try {
+            listeners.add(listener);
+            listener.accept(state());
+        } finally {
+            telling.unlock();
+        }
     }
 
     /// Waits until the copy contains every change up to a revision, such as that of one's own
@@ -227,8 +237,13 @@ public final class CachedPrefix implements AutoCloseable {
 
         private void tell() {
             if (!listeners.isEmpty()) {
-                var now = state();
-                listeners.forEach(listener -> listener.accept(now));
+                telling.lock();
+                try {
+                    var now = state();
+                    listeners.forEach(listener -> listener.accept(now));
+                } finally {
+                    telling.unlock();
+                }
             }
         }
     }

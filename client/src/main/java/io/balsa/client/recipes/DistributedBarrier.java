@@ -63,15 +63,18 @@ public final class DistributedBarrier {
     /// up.
     public CompletableFuture<Void> awaitAsync() {
         var lifted = new CompletableFuture<Void>();
-        look(lifted);
+        look(lifted, Long.MAX_VALUE);
         return lifted;
     }
 
-    private void look(CompletableFuture<Void> lifted) {
+    /// @param seenAt a revision at which it was set. If its key is newer, it was lifted in between
+    private void look(CompletableFuture<Void> lifted, long seenAt) {
         Results.ignore(
                 keys.range(RangeQuery.of(KeyRange.of(name)))
                         .thenAccept(page -> {
-                            if (page.first().isEmpty()) {
+                            if (page.first()
+                                    .filter(key -> key.createRevision() <= seenAt)
+                                    .isEmpty()) {
                                 lifted.complete(null);
                             } else {
                                 watch(lifted, page.origin().revision() + 1);
@@ -98,7 +101,7 @@ public final class DistributedBarrier {
                 watch.end()
                         .exceptionally(thrown -> {
                             if (FailureCauses.isCall(thrown, FailureReason.COMPACTED)) {
-                                look(lifted);
+                                look(lifted, revision - 1);
                             } else {
                                 lifted.completeExceptionally(FailureCauses.of(thrown));
                             }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -151,6 +152,28 @@ class RecipesTest {
     }
 
     @Test
+    void aBarrierLetsThroughWhoWaitedThoughTheLiftIsCompacted() throws Exception {
+        var endpoint = TestGroup.endpoint(group.alone());
+        var owner = client(endpoint);
+        var barrier = owner.recipes().barrier("a");
+        barrier.set();
+        var isFirstRead = new AtomicBoolean(true);
+        var slow =
+                ClientOptions.of(endpoint)
+                        .within(TestGroup.PATIENCE)
+                        .withObserver(attempt -> {
+                            if (attempt.failure().isEmpty() && isFirstRead.getAndSet(false)) {
+                                barrier.lift();
+                                barrier.set();
+                                owner.keys().compact(owner.keys().put("b", "").origin().revision());
+                            }
+                        });
+        var waiter = group.keep(BalsaClient.of(slow));
+
+        assertThat(waiter.recipes().barrier("a").await(TestGroup.PATIENCE)).isTrue();
+    }
+
+    @Test
     void aCounterCountsEachOfThem() throws Exception {
         var counter = client().recipes().counter("a");
         var all = new ArrayList<CompletableFuture<Void>>();
@@ -168,6 +191,8 @@ class RecipesTest {
         assertThat(counter.get()).isEqualTo(80);
         assertThat(counter.compareAndSet(80, 1)).isTrue();
         assertThat(counter.compareAndSet(80, 2)).isFalse();
+        assertThatThrownBy(() -> counter.add(Long.MAX_VALUE))
+                .isInstanceOf(ArithmeticException.class);
     }
 
     @Test
@@ -259,6 +284,24 @@ class RecipesTest {
         assertThat(List.copyOf(state.pairs().values()))
                 .isEqualTo(keys.range(KeyRange.startingWith("a/")).pairs());
         assertThat(state.pairs()).hasSize(2);
+    }
+
+    @Test
+    void aNewListenerOfACacheHearsTheLatestStateLast() throws Exception {
+        var client = client();
+        var cache = group.keep(client.recipes().cache("a/"));
+        var sizes = new CopyOnWriteArrayList<Integer>();
+
+        cache.onChange(state -> {
+            if (state.pairs().isEmpty()) {
+                client.keys().put("a/1", "");
+                assertThat(cache.refresh(TestGroup.PATIENCE)).isTrue();
+            }
+            sizes.add(state.pairs().size());
+        });
+
+        TestGroup.await(() -> sizes.size() == 2);
+        assertThat(sizes).containsExactly(0, 1);
     }
 
     @Test
