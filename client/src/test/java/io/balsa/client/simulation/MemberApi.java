@@ -8,6 +8,7 @@ import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
 import io.balsa.kv.store.Command.RenewLeases;
 import io.balsa.kv.store.Command.RevokeLease;
+import io.balsa.kv.store.Compare;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult;
@@ -29,12 +30,15 @@ import io.balsa.kv.store.WorkLimits;
 import io.balsa.kv.store.command.CommandFormat;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.testkit.simulation.SimulatedService.Member;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.DeleteRangeResponse;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseKeepAliveRequest;
 import io.balsa.wire.etcd.LeaseKeepAliveResponse;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.LeaseRevokeResponse;
+import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.PutResponse;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
@@ -59,11 +63,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// What the recipes need of a member's API: transactions, leases, and sessions that make writes
-/// happen once.
+/// What the recipes need of a member's API: keys, transactions, leases, and sessions that make
+/// writes happen once.
 ///
 /// @param random for the ids of leases
-record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random) {
+record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random, Mistake mistake) {
     private static final long SECOND_MILLIS = 1_000;
 
     /// Answers a request.
@@ -73,6 +77,15 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random)
             MethodDescriptor<?, ?> method, Object request, @Nullable Once once) {
         if (method.equals(KVGrpc.getTxnMethod())) {
             return txn((TxnRequest) request, once).thenApply(result -> txn((TxnResult) result));
+        } else if (method.equals(KVGrpc.getRangeMethod())) {
+            return read(range((RangeRequest) request));
+        } else if (method.equals(KVGrpc.getPutMethod())) {
+            return propose(execute(put((PutRequest) request), once))
+                    .thenApply(_ -> PutResponse.getDefaultInstance());
+        } else if (method.equals(KVGrpc.getDeleteRangeMethod())) {
+            var key = KeyRange.of(bytes(((DeleteRangeRequest) request).getKey()));
+            return propose(execute(new Operation.DeleteRange(key, false), once))
+                    .thenApply(_ -> DeleteRangeResponse.getDefaultInstance());
         } else if (method.equals(KVServiceGrpc.getExecuteMethod())) {
             var opening = ((ExecuteRequest) request).getOnce();
             var nothing = new Operation.Txn(List.of(), List.of(), List.of());
@@ -87,6 +100,25 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random)
             return renew(((LeaseKeepAliveRequest) request).getID());
         }
         throw new AssertionError("no recipe needs " + method.getFullMethodName());
+    }
+
+    /// Forgets all changes but the latest.
+    void compact() {
+        var _ = propose(new Command.Compact(store.revision()));
+    }
+
+    private CompletableFuture<Object> read(RangeQuery query) {
+        var consistency =
+                mistake == Mistake.READS_ARE_LOCAL ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+        return member.node()
+                .read(consistency, () -> (RangeResult) store.read(query))
+                .thenApply(this::page);
+    }
+
+    private RangeResponse page(RangeResult range) {
+        var page = RangeResponse.newBuilder().setHeader(header(range.revision()));
+        range.pairs().forEach(pair -> page.addKvs(pair(pair)));
+        return page.setCount(range.count()).build();
     }
 
     private CompletableFuture<Object> grant(GrantLeaseRequest request) {
@@ -113,10 +145,16 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random)
 
     private CompletableFuture<KvResult> txn(TxnRequest request, @Nullable Once once) {
         var steps = request.getSuccessList().stream().map(MemberApi::operation).toList();
-        var txn = new Operation.Txn(List.of(), steps, List.of());
+        var conditions =
+                request.getCompareList().stream()
+                        .map(each ->
+                                Compare.unchangedSince(bytes(each.getKey()), each.getModRevision()))
+                        .toList();
+        var txn = new Operation.Txn(conditions, steps, List.of());
+        var ignoresSession = mistake == Mistake.SESSIONS_ARE_IGNORED && !conditions.isEmpty();
         return txn.isReadOnly()
                 ? member.node().read(Consistency.LINEARIZABLE, () -> store.read(txn))
-                : propose(execute(txn, once));
+                : propose(execute(txn, ignoresSession ? null : once));
     }
 
     private static Command execute(Operation operation, @Nullable Once once) {
@@ -149,7 +187,10 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random)
         if (step.hasRequestRange()) {
             return range(step.getRequestRange());
         }
-        var put = step.getRequestPut();
+        return put(step.getRequestPut());
+    }
+
+    private static Operation put(PutRequest put) {
         return new Operation.Put(bytes(put.getKey()), bytes(put.getValue()), put.getLease(), false);
     }
 
@@ -171,9 +212,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random)
         for (var each : result.results()) {
             var answer = ResponseOp.newBuilder();
             if (each instanceof RangeResult range) {
-                var page = RangeResponse.newBuilder().setCount(range.count());
-                range.pairs().forEach(pair -> page.addKvs(pair(pair)));
-                answer.setResponseRange(page);
+                answer.setResponseRange(page(range));
             } else {
                 answer.setResponsePut(PutResponse.getDefaultInstance());
             }

@@ -40,6 +40,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private @Nullable Listener<A> listener;
     private @Nullable Once once;
     private boolean isClosed;
+    private boolean isAskedForProgress;
     private long lastArrival;
 
     SimulatedCall(
@@ -130,6 +131,10 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     }
 
     private void ask(MemberApi reached, Q message) {
+        if (message instanceof WatchRequest request && request.hasProgressRequest()) {
+            isAskedForProgress = reached.mistake() != Mistake.PROGRESS_IS_HIDDEN;
+            return;
+        }
         if (method.equals(WatchGrpc.getWatchMethod())) {
             var query = ((WatchRequest) message).getCreateRequest();
             var keys =
@@ -158,6 +163,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         return status.getCode() == Status.Code.UNKNOWN ? Status.UNAVAILABLE : status;
     }
 
+    /// As with etcd, it has the revision of the store, even if the watch is still behind that.
     private static WatchResponse.Builder response(MemberApi reached) {
         return WatchResponse.newBuilder().setHeader(reached.header(reached.store().revision()));
     }
@@ -170,32 +176,51 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             arrive(() -> client.reach(() -> close(Status.UNAVAILABLE)));
             return;
         }
-        var next = from;
+        var compacted = reached.store().changes().compactedRevision();
+        var first =
+                reached.mistake() == Mistake.COMPACTION_IS_HIDDEN
+                        ? Math.max(from, compacted)
+                        : from;
         try {
-            for (var each : reached.store().changes().since(from, CHANGES_MAX)) {
-                var response = response(reached);
-                for (var change : each.list()) {
-                    if (keys.contains(change.key())) {
-                        var type = change.isDelete() ? Event.EventType.DELETE : Event.EventType.PUT;
-                        var pair = MemberApi.pair(change.pair());
-                        response.addEvents(Event.newBuilder().setType(type).setKv(pair));
-                    }
-                }
-                if (response.getEventsCount() > 0) {
-                    answer(response.build());
-                }
-                next = each.revision() + 1;
-            }
-        } catch (CompactedRevisionException impossible) {
-            throw new AssertionError("nobody compacts", impossible);
+            var rest = sendChanges(reached, keys, first);
+            connections
+                    .world()
+                    .time()
+                    .after(
+                            LOOK_NANOS,
+                            () ->
+                                    reached.member()
+                                            .process()
+                                            .reach(() -> watch(reached, keys, rest)));
+        } catch (CompactedRevisionException _) {
+            connections.world().coverage().count("recipes: watches compacted");
+            answer(response(reached).setCanceled(true).setCompactRevision(compacted).build());
         }
-        var rest = next;
-        connections
-                .world()
-                .time()
-                .after(
-                        LOOK_NANOS,
-                        () -> reached.member().process().reach(() -> watch(reached, keys, rest)));
+    }
+
+    /// Returns the revision to go on with.
+    private long sendChanges(MemberApi reached, KeyRange keys, long from)
+            throws CompactedRevisionException {
+        var next = from;
+        for (var each : reached.store().changes().since(from, CHANGES_MAX)) {
+            var response = response(reached);
+            for (var change : each.list()) {
+                if (keys.contains(change.key())) {
+                    var type = change.isDelete() ? Event.EventType.DELETE : Event.EventType.PUT;
+                    var pair = MemberApi.pair(change.pair());
+                    response.addEvents(Event.newBuilder().setType(type).setKv(pair));
+                }
+            }
+            if (response.getEventsCount() > 0) {
+                answer(response.build());
+            }
+            next = each.revision() + 1;
+        }
+        if (isAskedForProgress && next > reached.store().revision()) {
+            isAskedForProgress = false;
+            answer(response(reached).build());
+        }
+        return next;
     }
 
     @Override

@@ -23,12 +23,14 @@ final class SimulatedConnections {
     private static final Delay DELAY = new Delay(MILLISECOND / 10, MILLISECOND);
 
     private final World world;
+    private final Mistake mistake;
     private final List<Member<KvResult>> members = new ArrayList<>();
     private boolean isDown;
     private boolean isReliable;
 
-    SimulatedConnections(World world) {
+    SimulatedConnections(World world, Mistake mistake) {
         this.world = world;
+        this.mistake = mistake;
     }
 
     World world() {
@@ -73,7 +75,7 @@ final class SimulatedConnections {
             return null;
         }
         var member = alive.get(world.random().nextInt(alive.size()));
-        return new MemberApi(member, StoreRegisters.of(member).store(), world.random());
+        return new MemberApi(member, StoreRegisters.of(member).store(), world.random(), mistake);
     }
 
     /// Has the member heard from a leader lately? Otherwise it ends its watches.

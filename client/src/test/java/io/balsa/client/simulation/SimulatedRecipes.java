@@ -1,5 +1,6 @@
 package io.balsa.client.simulation;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.LeaseState;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Processes that use the recipes of the real client, while members, connections and the processes
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 ///
 /// What a lock protects accepts no write of an earlier holder after one of a later. Holders whose
 /// clocks work know that they have lost something before the group gives it away. Once everything
-/// works again, everybody who waits gets a turn.
+/// works again, everybody who waits gets a turn. Each process is also a [SharedKeysUser].
 final class SimulatedRecipes implements SimulatedService<KvResult> {
     private static final int CONTENDERS = 4;
 
@@ -43,19 +45,11 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
     private final World world;
     private final Mistake mistake;
     private final SimulatedConnections connections;
+    private final SharedKeys shared;
     private final Map<String, GuardedResource> resources = new HashMap<>();
     private final List<Contender> contenders = new ArrayList<>();
     private final List<Holding> holdings = new ArrayList<>();
     private boolean isCalm;
-
-    /// Planted, to see that it is found.
-    enum Mistake {
-        NONE,
-        /// What a lock protects accepts everything.
-        TOKENS_ARE_IGNORED,
-        /// Holders count the time as if much less of it had passed.
-        CLOCKS_ARE_IGNORED
-    }
 
     /// @param process whose it is
     private record Holding(ClientProcess process, RecipeWish wish, HeldLock lock) {
@@ -67,13 +61,30 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
     SimulatedRecipes(World world, Mistake mistake) {
         this.world = world;
         this.mistake = mistake;
-        this.connections = new SimulatedConnections(world);
+        this.connections = new SimulatedConnections(world, mistake);
+        this.shared = new SharedKeys(world.onViolation());
         for (var number = 0; number < CONTENDERS; number++) {
             var contender = new Contender();
             contenders.add(contender);
             world.time().after(world.electionMaxNanos(), contender::begin);
             contender.failLater();
         }
+        compactLater();
+    }
+
+    private void compactLater() {
+        world.time()
+                .after(
+                        new Delay(0, 2 * world.electionMaxNanos()).draw(world.random()),
+                        () -> {
+                            var api = connections.anyMember();
+                            if (api != null) {
+                                api.member().process().reach(api::compact);
+                            }
+                            if (!isCalm) {
+                                compactLater();
+                            }
+                        });
     }
 
     @Override
@@ -81,11 +92,11 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         connections.onStarted(member);
         LeaseExpiry.start(world.time(), member);
         var store = StoreRegisters.of(member).store();
-        StoreRegisters.of(member).listen(() -> checkHolders(store));
+        StoreRegisters.of(member).listen(() -> onApplied(store));
     }
 
-    /// A member has applied something.
-    private void checkHolders(KvStore store) {
+    private void onApplied(KvStore store) {
+        shared.onApplied(store);
         for (var holding : holdings) {
             if (knowsTime(holding)
                     && store.revision() >= holding.lock.fencingToken()
@@ -132,19 +143,35 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         contenders.forEach(Contender::recover);
         var ttlMax = contenders.stream().mapToLong(each -> each.ttlNanos).max().orElseThrow();
         var end = world.time().now() + 10 * CONTENDERS * ttlMax;
-        while (contenders.stream().anyMatch(each -> each.turnsSinceRecovery < 2)) {
+        while (!waitedFor().isEmpty()) {
             if (world.time().now() > end) {
-                throw new Violation("EverybodyGetsATurn", "somebody waits for ever");
+                throw new Violation("NobodyWaitsForEver", "still missing: " + waitedFor());
             }
             world.time().runUntil(world.time().now() + world.electionMaxNanos());
         }
+    }
+
+    private List<String> waitedFor() {
+        var offered =
+                contenders.stream()
+                        .flatMap(each -> each.user.offered())
+                        .collect(Collectors.toSet());
+        var missing = new ArrayList<String>();
+        for (var each : contenders) {
+            missing.addAll(each.user.waitsFor(offered));
+            if (each.turnsSinceRecovery < 2) {
+                missing.add("a turn");
+            }
+        }
+        return missing;
     }
 
     /// A process that wants one thing after the other.
     private final class Contender {
         private final long ttlNanos = world.random().nextLong(4, 12) * world.electionMaxNanos();
         private ClientProcess process = boot();
-        private Recipes recipes = recipes(process);
+        private BalsaClient client = connect(process);
+        private SharedKeysUser user = startUser(process, client);
         private int turnsSinceRecovery;
 
         private ClientProcess boot() {
@@ -155,14 +182,24 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             return new ClientProcess(world.time(), random, clock, DELAYS);
         }
 
-        private Recipes recipes(ClientProcess process) {
+        private BalsaClient connect(ClientProcess process) {
             var channel = new ConnectionSecurity.InProcess(() -> connections.channelOf(process));
             var options =
                     ClientOptions.of("simulated:1")
                             .within(Duration.ofNanos(5 * world.electionMaxNanos()))
                             .withAttempt(Duration.ofNanos(world.electionMaxNanos()))
                             .withSecurity(channel);
-            var client = SimulatedClient.of(options, process);
+            return SimulatedClient.of(options, process);
+        }
+
+        private SharedKeysUser startUser(ClientProcess process, BalsaClient client) {
+            var started =
+                    new SharedKeysUser(world, shared, process, client.asyncKeys(), recipes(client));
+            started.begin();
+            return started;
+        }
+
+        private Recipes recipes(BalsaClient client) {
             return client.recipes().withTtl(Duration.ofNanos(ttlNanos));
         }
 
@@ -170,7 +207,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             var asking = process;
             var wishes = RecipeWish.values();
             var wish = wishes[world.random().nextInt(wishes.length)];
-            var answer = wish.ask(recipes);
+            var answer = wish.ask(recipes(client));
             if (!isCalm && world.random().nextInt(4) == 0) {
                 asking.startAfter(draw(ttlNanos), () -> answer.cancel(false));
             }
@@ -257,12 +294,14 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             holdings.removeIf(holding -> holding.process == process);
             process.kill();
             process = boot();
-            recipes = recipes(process);
+            client = connect(process);
+            user = startUser(process, client);
             process.start(this::begin);
         }
 
         void recover() {
             process.resume();
+            user.finish();
             turnsSinceRecovery = 0;
         }
 
@@ -274,7 +313,14 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
     /// How often each of these must happen for the simulation to mean something.
     static Stream<String> required() {
         var held = Stream.of(RecipeWish.values()).map(wish -> wish + " held");
-        var rest = Stream.of("locks lost", "locks released", "waits given up", "writes refused");
-        return Stream.concat(held, rest).map(what -> "recipes: " + what);
+        var rest =
+                Stream.of(
+                        "locks lost",
+                        "locks released",
+                        "waits given up",
+                        "writes refused",
+                        "watches compacted");
+        return Stream.concat(Stream.concat(held, rest), SharedKeysUser.required())
+                .map(what -> "recipes: " + what);
     }
 }

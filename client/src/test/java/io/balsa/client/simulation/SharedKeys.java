@@ -1,0 +1,143 @@
+package io.balsa.client.simulation;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.client.KeyValue;
+import io.balsa.client.recipes.CachedPrefix;
+import io.balsa.client.recipes.Settings;
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.testkit.checker.Violation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/// The keys of counter, barrier, settings and services at every revision, read from the store of
+/// the member that reached it first. What clients are told is judged by them.
+final class SharedKeys {
+    static final String PREFIX = "shared/";
+    static final String COUNTER = PREFIX + "counter";
+    static final String BARRIER = PREFIX + "barrier";
+    static final String SETTINGS = PREFIX + "settings/";
+    static final String SETTING = "size";
+    static final String SERVICES = PREFIX + "services";
+
+    private static final RangeQuery ALL = RangeQuery.of(KeyRange.prefix(Bytes.of(PREFIX)));
+
+    private final Consumer<Violation> onViolation;
+    private final NavigableMap<Long, List<KeyValue>> byRevision = new TreeMap<>();
+    private final Map<Long, Long> sumsByAmount = new HashMap<>();
+    private final Set<Long> refusedAmounts = new HashSet<>();
+    private long lastAmount;
+
+    SharedKeys(Consumer<Violation> onViolation) {
+        this.onViolation = onViolation;
+        byRevision.put(KvStore.FIRST_REVISION, List.of());
+    }
+
+    /// The latest one that any member has reached.
+    long revision() {
+        return byRevision.lastKey();
+    }
+
+    void onApplied(KvStore store) {
+        for (var next = revision() + 1; next <= store.revision(); next++) {
+            var pairs = ((RangeResult) store.read(ALL.at(next))).pairs();
+            byRevision.put(next, pairs.stream().map(SharedKeys::ofClient).toList());
+            var sum = number(COUNTER, next);
+            var amount = sum - number(COUNTER, next - 1);
+            if (amount != 0
+                    && (sumsByAmount.put(amount, sum) != null || refusedAmounts.contains(amount))) {
+                fail("AddsCountOnce", amount + " is added again, or after it was refused");
+            }
+        }
+    }
+
+    private static KeyValue ofClient(io.balsa.kv.store.KeyValue pair) {
+        return new KeyValue(
+                ByteString.copyFrom(pair.key().array()),
+                ByteString.copyFrom(pair.value().array()),
+                pair.createRevision(),
+                pair.modRevision(),
+                pair.version(),
+                pair.lease());
+    }
+
+    private List<KeyValue> pairs(String prefix, long revision) {
+        return Objects.requireNonNull(byRevision.get(revision)).stream()
+                .filter(pair -> pair.name().startsWith(prefix))
+                .toList();
+    }
+
+    /// 0 if there is no such key.
+    private long number(String key, long revision) {
+        return pairs(key, revision).stream().mapToLong(pair -> Long.parseLong(pair.text())).sum();
+    }
+
+    long setting(long revision) {
+        return number(SETTINGS + SETTING, revision);
+    }
+
+    boolean hasBarrier(long revision) {
+        return !pairs(BARRIER, revision).isEmpty();
+    }
+
+    /// No two adds have the same, so each step of the counter tells whose it is.
+    long nextAmount() {
+        return ++lastAmount;
+    }
+
+    void checkAdded(long amount, long sum) {
+        if (!Objects.equals(sumsByAmount.get(amount), sum)) {
+            fail("AddsCountOnce", "adding %d never gave %d".formatted(amount, sum));
+        }
+    }
+
+    /// The client has said that this add has not happened, and never will.
+    void checkRefused(long amount) {
+        refusedAmounts.add(amount);
+        if (sumsByAmount.containsKey(amount)) {
+            fail("AddsCountOnce", amount + " is refused, but was added");
+        }
+    }
+
+    /// @param since the revision when the wait began
+    void checkPassed(long since) {
+        if (LongStream.rangeClosed(since, revision()).allMatch(this::hasBarrier)) {
+            fail("BarriersHold", "somebody passed, though it is set since revision " + since);
+        }
+    }
+
+    /// @param revisionMin what the cache has shown or promised before
+    void checkCache(CachedPrefix.State state, long revisionMin) {
+        if (state.revision() < revisionMin) {
+            fail(
+                    "CachesMoveOn",
+                    "a cache is at %d, before %d".formatted(state.revision(), revisionMin));
+        }
+        if (!List.copyOf(state.pairs().values()).equals(byRevision.get(state.revision()))) {
+            fail("CachesAreExact", "a cache differs from the store at " + state.revision());
+        }
+    }
+
+    void checkSettings(Settings settings) {
+        if (settings.number(SETTING, 0) != setting(settings.revision())) {
+            fail("CachesAreExact", "settings differ from the store at " + settings.revision());
+        }
+    }
+
+    private void fail(String property, String what) {
+        onViolation.accept(new Violation(property, what));
+    }
+}
