@@ -3,12 +3,14 @@ package io.balsa.client;
 import io.balsa.client.admin.Admin;
 import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
+import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.ProcessRuntime;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
+import io.balsa.client.users.Users;
 
 /// A client of one group of Balsa, or of etcd. Thread-safe; one is enough for a process.
 ///
@@ -69,9 +71,19 @@ public final class BalsaClient implements AutoCloseable {
         return recipes;
     }
 
+    /// Manages users and their roles, and waits for answers.
+    public Users users() {
+        return new Users(asyncUsers());
+    }
+
     /// Manages users and their roles.
     public AsyncUsers asyncUsers() {
         return new AsyncUsers(callContext, callContext.options().deadline());
+    }
+
+    /// Asks members of Balsa or of etcd for their status and their group, and waits for answers.
+    public Maintenance maintenance() {
+        return new Maintenance(asyncMaintenance());
     }
 
     /// Asks members of Balsa or of etcd for their status and their group.
