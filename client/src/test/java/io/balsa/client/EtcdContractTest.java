@@ -5,7 +5,6 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
@@ -14,9 +13,11 @@ import io.balsa.client.KvResponse.Put;
 import io.balsa.client.RangeQuery.Content;
 import io.balsa.client.RangeQuery.SortBy;
 import io.balsa.client.recipes.HeldLock;
+import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.wire.etcd.Permission;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,25 +38,40 @@ class EtcdContractTest {
 
     @RegisterExtension final LiveGroup group = new LiveGroup();
 
-    enum Kind {
-        BALSA,
-        ETCD
+    private BalsaClient client(ServerKind kind) throws Exception {
+        return group.client(ClientOptions.of(kind.start(group)).within(LiveGroup.PATIENCE));
     }
 
-    private BalsaClient client(Kind kind) throws Exception {
-        if (kind == Kind.BALSA) {
-            return group.client(List.of(group.alone()));
-        }
-        assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
-        var etcd = group.keep(new EtcdProcess());
-        var client = group.client(ClientOptions.of(etcd.endpoint()).within(LiveGroup.PATIENCE));
-        assertThat(client.keys().get("ready")).isEmpty();
-        return client;
+    /// etcd would apply it twice. `ExactlyOnceTest` shows what happens with Balsa.
+    @Test
+    void doesNotRepeatAWriteWhoseAnswerFromEtcdWasLost() throws Exception {
+        var etcd = ServerKind.ETCD.start(group);
+        var lossy = group.keep(new FaultProxy());
+        lossy.pointTo(Endpoint.parse(etcd).port());
+        var direct = group.client(ClientOptions.of(etcd).within(LiveGroup.PATIENCE)).keys();
+        var both =
+                ClientOptions.of("127.0.0.1:" + lossy.port(), etcd)
+                        .within(LiveGroup.PATIENCE)
+                        .withAttempt(LiveGroup.PATIENCE);
+        var client = group.client(both);
+        client.keys().put("a", "1");
+
+        lossy.loseAnswers();
+        var write = client.asyncKeys().put("a", "2");
+        LiveGroup.await(() -> direct.text("a").orElseThrow().equals("2"));
+        lossy.close();
+
+        assertThatThrownBy(write::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        CallFailure.class,
+                        failure -> assertThat(failure.mayHaveHappened()).isTrue());
+        assertThat(client.keys().get("a").orElseThrow().version()).isEqualTo(2);
     }
 
     @ParameterizedTest
     @EnumSource
-    void writesReadsAndDeletes(Kind kind) throws Exception {
+    void writesReadsAndDeletes(ServerKind kind) throws Exception {
         var keys = client(kind).keys();
         var first = keys.put("a1", "1");
         keys.put("a2", "3");
@@ -85,7 +101,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void decidesInTransactions(Kind kind) throws Exception {
+    void decidesInTransactions(ServerKind kind) throws Exception {
         var keys = client(kind).keys();
         var change =
                 Transaction.when(Condition.absent("a"))
@@ -112,13 +128,13 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void showsTheMembers(Kind kind) throws Exception {
+    void showsTheMembers(ServerKind kind) throws Exception {
         var client = client(kind);
-        var maintenance = client.asyncMaintenance();
-        var members = maintenance.members().join();
+        var maintenance = client.maintenance();
+        var members = maintenance.members();
         var endpoint = client.callContext().options().endpoints().get(0);
 
-        var status = maintenance.status(endpoint).join();
+        var status = maintenance.status(endpoint);
 
         assertThat(members).hasSize(1);
         assertThat(members.get(0).getClientURLsList()).contains("http://" + endpoint);
@@ -128,7 +144,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void saysWhatIsWrong(Kind kind) throws Exception {
+    void saysWhatIsWrong(ServerKind kind) throws Exception {
         var client = client(kind);
         var keys = client.keys();
         var revision = keys.put("a", "1").origin().revision();
@@ -150,7 +166,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void keepsLeases(Kind kind) throws Exception {
+    void keepsLeases(ServerKind kind) throws Exception {
         var client = client(kind);
         var lease = client.leases().keep(Duration.ofSeconds(2));
         client.keys().put("a", "1", lease.id());
@@ -170,7 +186,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void showsChangesToThoseWhoAskForThem(Kind kind) throws Exception {
+    void showsChangesToThoseWhoAskForThem(ServerKind kind) throws Exception {
         var client = client(kind);
         var revision = client.keys().put("a", "1").origin().revision();
         client.keys().put("a", "2");
@@ -193,7 +209,7 @@ class EtcdContractTest {
     /// etcd sends a watch that is behind 1,000 revisions at a time, under its latest revision.
     @ParameterizedTest
     @EnumSource
-    void claimsNoRevisionWhoseChangesAreStillToCome(Kind kind) throws Exception {
+    void claimsNoRevisionWhoseChangesAreStillToCome(ServerKind kind) throws Exception {
         var keys = client(kind).asyncKeys();
         for (var round = 0; round < 11; round++) {
             var puts = Stream.generate(() -> keys.put("a", "")).limit(100).toList();
@@ -238,7 +254,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void handsLocksOn(Kind kind) throws Exception {
+    void handsLocksOn(ServerKind kind) throws Exception {
         var client = client(kind);
         var lock = client.recipes().withTtl(TTL).lock("a");
         var first = lock.acquireAsync().get(60, TimeUnit.SECONDS);
@@ -259,19 +275,23 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void managesUsersAndLogsThemIn(Kind kind) throws Exception {
+    void managesUsersAndLogsThemIn(ServerKind kind) throws Exception {
         var client = client(kind);
-        var users = client.asyncUsers();
+        var users = client.users();
         var root = new ClientOptions.Login("root", "secret");
         var reader = new ClientOptions.Login("reader", "word");
-        users.add(root).join();
-        users.addRole("root").join();
-        users.grantRole("root", "root").join();
-        users.add(reader).join();
-        users.addRole("read").join();
-        users.grant("read", Permission.Type.READ, KeyRange.startingWith("a")).join();
-        users.grantRole("reader", "read").join();
-        users.enable().join();
+        users.add(root);
+        users.addRole("root");
+        users.grantRole("root", "root");
+        users.add(reader);
+        users.addRole("read");
+        users.grant("read", Permission.Type.READ, KeyRange.startingWith("a"));
+        users.grantRole("reader", "read");
+        assertThat(users.list()).containsExactly("reader", "root");
+        assertThat(users.roles()).containsExactly("read", "root");
+        assertThat(users.rolesOf("reader")).containsExactly("read");
+        assertThat(users.permissionsOf("read")).hasSize(1);
+        users.enable();
 
         var endpoint = client.callContext().options().endpoints().get(0).toString();
         var options = ClientOptions.of(endpoint).within(LiveGroup.PATIENCE);

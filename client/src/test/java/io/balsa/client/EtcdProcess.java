@@ -23,6 +23,9 @@ final class EtcdProcess implements AutoCloseable {
                 new ProcessBuilder(
                                 "etcd",
                                 "--data-dir=" + folder.resolve("data"),
+                                "--heartbeat-interval=10",
+                                "--election-timeout=100", // It waits that long even when alone.
+                                "--bcrypt-cost=4",
                                 "--listen-client-urls=" + clients,
                                 "--advertise-client-urls=" + clients,
                                 "--listen-peer-urls=" + peers,

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.Endpoint;
 import io.balsa.client.KeyRange;
 import io.balsa.client.Operation;
+import io.balsa.client.ServerKind;
 import io.balsa.client.Transaction;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.testkit.TestGroup;
@@ -14,6 +16,8 @@ import io.balsa.testkit.TestGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,13 +32,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+/// Every recipe, with Balsa and with etcd.
+@ParameterizedClass
+@EnumSource(ServerKind.class)
 class RecipesTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
     @RegisterExtension final TestGroup group = new TestGroup();
 
+    private final ServerKind kind;
+
+    RecipesTest(ServerKind kind) {
+        this.kind = kind;
+    }
+
     private BalsaClient client() throws Exception {
-        return client(TestGroup.endpoint(group.alone()));
+        return client(kind.start(group));
     }
 
     private BalsaClient client(String endpoint) {
@@ -153,7 +166,7 @@ class RecipesTest {
 
     @Test
     void aBarrierLetsThroughWhoWaitedThoughTheLiftIsCompacted() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = kind.start(group);
         var owner = client(endpoint);
         var barrier = owner.recipes().barrier("a");
         barrier.set();
@@ -258,10 +271,10 @@ class RecipesTest {
 
     @Test
     void aCacheIsExactAtARevisionAlsoAfterACompactionThatItMissed() throws Exception {
-        var server = group.alone();
+        var endpoint = kind.start(group);
         var proxy = group.keep(new FaultProxy());
-        proxy.pointTo(server.clientAddress().port());
-        var keys = client(TestGroup.endpoint(server)).keys();
+        proxy.pointTo(Endpoint.parse(endpoint).port());
+        var keys = client(endpoint).keys();
         keys.put("a/1", "1");
         keys.put("a/gone", "1");
         var cache = group.keep(client("127.0.0.1:" + proxy.port()).recipes().cache("a/"));
@@ -278,6 +291,9 @@ class RecipesTest {
         keys.compact(last);
         proxy.heal();
 
+        if (kind == ServerKind.ETCD) { // An old one reports progress ahead of its changes.
+            TestGroup.await(() -> cache.get("a/2").isPresent());
+        }
         assertThat(cache.await(last, TestGroup.PATIENCE)).isTrue();
         var state = cache.state();
         assertThat(state.revision()).isGreaterThanOrEqualTo(last);

@@ -1,0 +1,25 @@
+package io.balsa.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.balsa.testkit.TestGroup;
+
+/// The servers that the client works with.
+public enum ServerKind {
+    BALSA,
+    ETCD;
+
+    /// Starts a group of one member that ends with the test, and returns its endpoint.
+    public String start(TestGroup group) throws Exception {
+        if (this == BALSA) {
+            return TestGroup.endpoint(group.alone());
+        }
+        assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
+        var endpoint = group.keep(new EtcdProcess()).endpoint();
+        try (var client = BalsaClient.of(ClientOptions.of(endpoint).within(TestGroup.PATIENCE))) {
+            assertThat(client.keys().get("ready")).isEmpty();
+        }
+        return endpoint;
+    }
+}
