@@ -6,6 +6,8 @@ import io.balsa.client.call.Results;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.Flow;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Gives each subscriber a watch, and as many of its changes as the subscriber has asked for.
 record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publisher<KeyChanges> {
@@ -39,56 +41,58 @@ record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publish
     /// How many more changes a subscriber wants. While it wants none, its watch stands still, and
     /// the member does not send it more than fits into a window of HTTP/2.
     private static final class Demand implements Flow.Subscription {
-        private long wanted;
-        private boolean isCancelled;
-        private @Nullable KeyWatch watch;
+        private final AtomicLong wanted = new AtomicLong();
+
+        /// Wakes the watch. Before Java 24, a wait at a monitor would pin its virtual thread.
+        private final Semaphore changed = new Semaphore(0);
+
+        private volatile boolean isCancelled;
+        private volatile @Nullable KeyWatch watch;
 
         @Override
-        public synchronized void request(long count) {
+        public void request(long count) {
             if (count <= 0) {
                 cancel();
-                return;
+            } else if (wanted.getAndUpdate(old -> old + count < 0 ? Long.MAX_VALUE : old + count)
+                    == 0) {
+                changed.release();
             }
-            wanted = wanted + count < 0 ? Long.MAX_VALUE : wanted + count;
-            notifyAll();
         }
 
         @Override
-        public synchronized void cancel() {
+        public void cancel() {
             isCancelled = true;
-            notifyAll();
-            if (watch != null) {
-                watch.close();
+            changed.release();
+            var open = watch;
+            if (open != null) {
+                open.close();
             }
         }
 
-        synchronized void cancels(KeyWatch open) {
+        void cancels(KeyWatch open) {
             watch = open;
             if (isCancelled) {
                 open.close();
             }
         }
 
-        synchronized boolean isCancelled() {
+        boolean isCancelled() {
             return isCancelled;
         }
 
-        /// Waits until the subscriber wants one more.
+        /// Waits until the subscriber wants one more. One thread calls it at a time.
         ///
         /// @return does it?
-        synchronized boolean await() {
-            try {
-                while (wanted == 0 && !isCancelled) {
-                    wait();
-                }
-            } catch (InterruptedException nobodyDoesThat) {
-                Thread.currentThread().interrupt();
+        boolean await() {
+            changed.drainPermits();
+            while (wanted.get() == 0 && !isCancelled) {
+                changed.acquireUninterruptibly();
+            }
+            if (isCancelled) {
                 return false;
             }
-            if (!isCancelled && wanted != Long.MAX_VALUE) {
-                wanted--;
-            }
-            return !isCancelled;
+            wanted.updateAndGet(old -> old == Long.MAX_VALUE ? old : old - 1);
+            return true;
         }
     }
 }

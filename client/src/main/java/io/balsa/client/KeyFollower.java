@@ -71,10 +71,14 @@ public final class KeyFollower implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         end.complete(null);
-        if (watch != null) {
-            watch.close();
+        KeyWatch open;
+        synchronized (this) {
+            open = watch;
+        }
+        if (open != null) {
+            open.close();
         }
     }
 
@@ -116,13 +120,14 @@ public final class KeyFollower implements AutoCloseable {
             fail(failure);
             return;
         }
+        var next = keys.watch(WatchQuery.of(range).from(copy.revision + 1), listener::onChanges);
         synchronized (this) {
             failedTries = 0;
-            watch = keys.watch(WatchQuery.of(range).from(copy.revision + 1), listener::onChanges);
-            Results.ignore(watch.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
-            if (end.isDone()) {
-                watch.close();
-            }
+            watch = next;
+        }
+        Results.ignore(next.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
+        if (end.isDone()) {
+            next.close();
         }
         begin.complete(null);
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// Finds the leader by asking all members at the same time.
 ///
@@ -27,6 +28,11 @@ final class LeaderSearch {
     private final Connections connections;
     private final List<Endpoint> endpoints;
     private final CompletableFuture<Endpoint> result = new CompletableFuture<>();
+
+    /// Guards what follows. No monitor, because what waits for the result runs under it and may
+    /// block.
+    private final ReentrantLock lock = new ReentrantLock();
+
     private final List<String> words = new ArrayList<>();
     private @Nullable Endpoint best;
     private long bestTerm = -1;
@@ -56,7 +62,7 @@ final class LeaderSearch {
         return search.result;
     }
 
-    private synchronized void onStatus(Endpoint endpoint, MemberStatus status) {
+    private void onStatus(Endpoint endpoint, MemberStatus status) {
         isAnyoneThere = true;
         if (status.getRole() == Role.ROLE_LEADER) {
             if (status.getTerm() > bestTerm) {
@@ -97,8 +103,13 @@ final class LeaderSearch {
                         || status.getRole() == Role.ROLE_REMOVED);
     }
 
-    private synchronized void onSilence(String word) {
-        end(word);
+    private void locked(Runnable step) {
+        lock.lock();
+        try {
+            step.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void end(String word) {
@@ -133,12 +144,12 @@ final class LeaderSearch {
 
         @Override
         public void onNext(MemberStatus status) {
-            onStatus(endpoint, status);
+            locked(() -> onStatus(endpoint, status));
         }
 
         @Override
         public void onError(Throwable thrown) {
-            onSilence("" + GrpcFailures.of(thrown, endpoint, false).getMessage());
+            locked(() -> end("" + GrpcFailures.of(thrown, endpoint, false).getMessage()));
         }
 
         @Override

@@ -185,9 +185,13 @@ public final class CachedPrefix implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        if (follower != null) {
-            follower.close();
+    public void close() {
+        KeyFollower open;
+        synchronized (this) {
+            open = follower;
+        }
+        if (open != null) {
+            open.close();
         }
     }
 

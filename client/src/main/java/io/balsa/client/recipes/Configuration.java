@@ -47,7 +47,8 @@ public final class Configuration<T> implements AutoCloseable {
         return new Settings(values, state.revision());
     }
 
-    private synchronized void load(CachedPrefix.State state) {
+    /// The cache calls it with one thread at a time.
+    private void load(CachedPrefix.State state) {
         T loaded;
         try {
             loaded = reader.apply(settings(state));

@@ -1,0 +1,74 @@
+package io.balsa.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.lang.classfile.MethodModel;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// What the client's code must not call. Running it would show neither: Java 25 pins no thread at a
+/// monitor, and a test cannot set the time of day.
+class ThreadsAndClocksTest {
+    /// What waits, and what runs code of the user, which may wait: listeners, and what follows a
+    /// future.
+    private static final Pattern MAY_BLOCK =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "^(?!io/balsa).*\\.(wait|sleep|park|await|acquire|lock|take)",
+                            "(Thread|Future)\\.(join|get|complete|completeExceptionally)\\(",
+                            "^java/util/function/(Consumer|Function|BooleanSupplier)\\.",
+                            "\\$(Subscriber|Listener|CallObserver)\\.on"));
+
+    /// These begin a call. If it fails at once, they complete a future that nobody else has yet.
+    private static final Pattern BEGINS_A_CALL =
+            Pattern.compile("CallContext\\.call\\(|Election\\.campaignAsync\\(");
+
+    private static final Pattern TIME_OF_DAY =
+            Pattern.compile("currentTimeMillis|^java/time/(Clock|\\w+\\.now)|^java/util/Date");
+
+    /// From Java 21 to 23, that would pin a virtual thread to its carrier.
+    @Test
+    void nothingBlocksUnderAMonitor() throws Exception {
+        var methods = new TreeMap<String, MethodModel>();
+        for (var type : Bytecode.moduleOf(BalsaClient.class)) {
+            type.methods().forEach(method -> methods.put(Bytecode.name(method), method));
+        }
+
+        var pinning = new TreeMap<String, String>();
+        methods.forEach((name, method) ->
+                reachedUnderMonitor(method, methods).stream()
+                        .filter(MAY_BLOCK.asPredicate())
+                        .forEach(call -> pinning.put(name, call)));
+        assertThat(pinning).isEmpty();
+    }
+
+    /// Follows calls through the classes of the client, but not into lambdas or through interfaces.
+    private static Set<String> reachedUnderMonitor(
+            MethodModel first, Map<String, MethodModel> methods) {
+        var reached = new HashSet<String>();
+        var open = new ArrayDeque<>(Bytecode.callsUnderMonitor(first));
+        while (!open.isEmpty()) {
+            var call = open.remove();
+            var method = methods.get(call);
+            if (reached.add(call) && method != null && !BEGINS_A_CALL.matcher(call).find()) {
+                open.addAll(Bytecode.calls(method));
+            }
+        }
+        return reached;
+    }
+
+    /// So it means nothing to a lock when somebody sets the clock, ahead or back.
+    @Test
+    void nothingReadsTheTimeOfDay() throws Exception {
+        assertThat(Bytecode.moduleOf(BalsaClient.class).stream().flatMap(Bytecode::uses))
+                .contains("java/lang/System.nanoTime()J")
+                .noneMatch(TIME_OF_DAY.asPredicate());
+    }
+}
