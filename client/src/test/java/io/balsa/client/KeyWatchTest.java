@@ -92,6 +92,29 @@ class KeyWatchTest {
     }
 
     @Test
+    void canStillBeUsedWhenItsClientIsClosed() throws Exception {
+        var client = group.client(List.of(group.alone()));
+        var fromFirst = KEY.from(client.keys().put("k", "1").origin().revision());
+        var closed = new CompletableFuture<Void>();
+        var watch =
+                client.asyncKeys()
+                        .watch(
+                                fromFirst,
+                                changes -> {
+                                    add(changes);
+                                    closed.join();
+                                });
+        LiveGroup.await(() -> count() == 1);
+
+        client.close();
+        watch.askForProgress();
+        closed.complete(null);
+
+        assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.CLOSED);
+        watch.close();
+    }
+
+    @Test
     void saysWhatIsCompactedAndWhatMakesNoSense() throws Exception {
         var client = group.client(List.of(group.alone()));
         var last = 0L;

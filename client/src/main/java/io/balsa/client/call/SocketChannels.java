@@ -8,6 +8,7 @@ import io.balsa.tls.netty.NettyTls;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -19,6 +20,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /// Connects to members over TCP. All connections of a client share one thread.
@@ -26,7 +28,7 @@ final class SocketChannels {
     private static final int THREADS = 1;
 
     private final EventLoopGroup loops;
-    private final Class<? extends Channel> socket;
+    private final ChannelFactory<Channel> socket;
     private final @Nullable NettyTls tls;
 
     SocketChannels(ConnectionSecurity security) {
@@ -38,14 +40,15 @@ final class SocketChannels {
         var isNative = Epoll.isAvailable();
         var handler = isNative ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         this.loops = new MultiThreadIoEventLoopGroup(THREADS, factory, handler);
-        this.socket = isNative ? EpollSocketChannel.class : NioSocketChannel.class;
+        this.socket = isNative ? EpollSocketChannel::new : NioSocketChannel::new;
     }
 
     ManagedChannelBuilder<?> to(Endpoint endpoint) {
         var builder =
                 NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                        .channelType(socket)
-                        .eventLoopGroup(loops);
+                        .channelFactory(socket, InetSocketAddress.class)
+                        .eventLoopGroup(loops)
+                        .intercept(new ClosedClientInterceptor());
         return tls == null ? builder.usePlaintext() : builder.sslContext(tls.context());
     }
 
