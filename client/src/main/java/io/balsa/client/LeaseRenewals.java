@@ -135,7 +135,7 @@ final class LeaseRenewals {
     private long turn() {
         for (var lease : leases) {
             if (lease.state() == LeaseState.LOST) {
-                lease.lose(late(lease));
+                lose(lease, late(lease));
             }
             lease.tell();
         }
@@ -226,6 +226,13 @@ final class LeaseRenewals {
         wake();
     }
 
+    private void lose(KeptLease lease, CallFailure why) {
+        if (!lease.isOver()) {
+            callContext.log().onLeaseLost(why);
+            lease.lose(why);
+        }
+    }
+
     private CallFailure late(KeptLease lease) {
         var why = lastFailure == null ? "" : "; " + lastFailure.getMessage();
         return new CallFailure(
@@ -291,7 +298,7 @@ final class LeaseRenewals {
                     if (response.getTTL() > 0) {
                         lease.renewed(renewal.sentAt(), Duration.ofSeconds(response.getTTL()));
                     } else {
-                        lease.lose(ended(response.getID(), "" + endpoint));
+                        lose(lease, ended(response.getID(), "" + endpoint));
                     }
                 }
                 if (this == stream) {

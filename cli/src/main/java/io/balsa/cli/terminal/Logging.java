@@ -33,10 +33,14 @@ public final class Logging {
     private static final Logger NETTY_MAC_ADDRESSES =
             Logger.getLogger("io.netty.util.internal.MacAddressUtil");
 
+    /// A command says in its own words what went wrong.
+    private static final Logger CLIENT = Logger.getLogger("io.balsa.client");
+
     private Logging() {}
 
     /// Logs what goes wrong. Must be called first of all.
     public static void applyToCommand() {
+        CLIENT.setLevel(Level.OFF);
         NETTY.setLevel(Level.WARNING);
         NETTY_MAC_ADDRESSES.setLevel(Level.SEVERE);
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);

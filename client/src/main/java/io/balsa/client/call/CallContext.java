@@ -17,17 +17,20 @@ import java.util.function.Supplier;
 public record CallContext(
         ClientOptions options,
         ClientRuntime runtime,
+        ClientLog log,
         Connections connections,
         EndpointSelector endpointSelector,
         Semaphore room,
         AtomicBoolean isOfEtcd) {
     public static CallContext of(ClientOptions options, ClientRuntime runtime) {
         var connections = new Connections(options, runtime);
+        var log = new ClientLog(runtime);
         return new CallContext(
                 options,
                 runtime,
+                log,
                 connections,
-                new EndpointSelector(options.endpoints(), connections, runtime),
+                new EndpointSelector(options.endpoints(), connections, runtime, log),
                 new Semaphore(options.limits().inFlightCallsMax()),
                 new AtomicBoolean());
     }

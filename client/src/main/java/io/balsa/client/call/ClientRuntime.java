@@ -1,9 +1,10 @@
 package io.balsa.client.call;
 
+import java.lang.System.Logger.Level;
 import java.util.random.RandomGenerator;
 
-/// The clock and the threads of a client. Those of the process, unless a test replaces them: then
-/// everything that does not block its caller runs in simulated time.
+/// The clock, the threads and the log of a client. Those of the process, unless a test replaces
+/// them: then everything that does not block its caller runs in simulated time.
 public interface ClientRuntime {
     /// Nanoseconds since any moment. They never go back.
     long nanoTime();
@@ -16,4 +17,7 @@ public interface ClientRuntime {
 
     /// For pauses that differ from those of other clients.
     RandomGenerator random();
+
+    /// Writes a line to the log, without waiting for it.
+    void log(Level level, String line);
 }

@@ -15,14 +15,20 @@ public final class EndpointSelector {
     private final List<Endpoint> endpoints;
     private final Connections connections;
     private final ClientRuntime runtime;
+    private final ClientLog log;
     private final AtomicInteger turn = new AtomicInteger();
     private volatile Endpoint home;
     private volatile @Nullable Endpoint leader;
 
-    EndpointSelector(List<Endpoint> endpoints, Connections connections, ClientRuntime runtime) {
+    EndpointSelector(
+            List<Endpoint> endpoints,
+            Connections connections,
+            ClientRuntime runtime,
+            ClientLog log) {
         this.endpoints = endpoints;
         this.connections = connections;
         this.runtime = runtime;
+        this.log = log;
         this.home = endpoints.get(0);
     }
 
@@ -72,6 +78,7 @@ public final class EndpointSelector {
     /// The next member to ask after a failure: the next endpoint, or the leader that the failure
     /// names; null if the leader must be searched.
     public @Nullable Endpoint next(Target target, Endpoint failed, CallFailure failure) {
+        log.onFailure(failed, failure);
         if (target instanceof Target.One) {
             return failed;
         }
@@ -89,6 +96,7 @@ public final class EndpointSelector {
 
     /// This member has answered.
     public void answered(Target target, Endpoint endpoint) {
+        log.onAnswer(endpoint);
         if (target instanceof Target.Anyone) {
             home = endpoint;
         } else if (target instanceof Target.Leader) {

@@ -2,11 +2,12 @@ package io.balsa.client.call;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/// The clock and the threads of this process.
+/// The clock, the threads and the log of this process.
 public final class ProcessRuntime implements ClientRuntime {
     @Override
     public long nanoTime() {
@@ -26,5 +27,12 @@ public final class ProcessRuntime implements ClientRuntime {
     @Override
     public RandomGenerator random() {
         return ThreadLocalRandom.current();
+    }
+
+    /// A log that hangs must not delay the renewal of a lease. And a client that has nothing to say
+    /// does not set up a log.
+    @Override
+    public void log(Level level, String line) {
+        start(() -> System.getLogger("io.balsa.client").log(level, line));
     }
 }

@@ -7,6 +7,7 @@ import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
+import java.lang.System.Logger.Level;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -66,6 +67,9 @@ final class ClientProcess implements ClientRuntime {
     public RandomGenerator random() {
         return random;
     }
+
+    @Override
+    public void log(Level level, String line) {}
 
     /// Delivers something from outside: now, after a pause, or never.
     void reach(Runnable arrival) {
