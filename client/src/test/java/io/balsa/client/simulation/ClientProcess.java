@@ -11,7 +11,8 @@ import java.lang.System.Logger.Level;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// A process with a client, on a machine of its own. It can be paused, suspended or killed.
+/// A process with a client, on a machine of its own. It can be paused, suspended or killed, and its
+/// clock can jump.
 final class ClientProcess implements ClientRuntime {
     /// The clock of a machine that is suspended almost stands still.
     private static final double SUSPENDED = 0.001;
@@ -21,6 +22,7 @@ final class ClientProcess implements ClientRuntime {
     private final SimulatedMachine machine;
     private final SimulatedRuntime process;
     private boolean hasTrueClock = true;
+    private long jumpedNanos;
 
     ClientProcess(
             SimulatedTime time,
@@ -35,7 +37,7 @@ final class ClientProcess implements ClientRuntime {
 
     @Override
     public long nanoTime() {
-        return process.now();
+        return process.now() + jumpedNanos;
     }
 
     @Override
@@ -95,6 +97,11 @@ final class ClientProcess implements ClientRuntime {
         hasTrueClock = false;
         slowDown(SUSPENDED);
         process.pause();
+    }
+
+    /// Its clock jumps ahead, as when a virtual machine is moved. Timers do not notice it.
+    void jump(long nanos) {
+        jumpedNanos += nanos;
     }
 
     void slowDown(double rate) {

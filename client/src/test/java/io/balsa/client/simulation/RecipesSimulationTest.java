@@ -76,12 +76,12 @@ class RecipesSimulationTest {
     /// @param firstSeed finds it quickly. After a change of the simulator, a later one may have to
     @ParameterizedTest
     @CsvSource({
-        "TOKENS_ARE_IGNORED, OneHolderWrites, 7",
-        "CLOCKS_ARE_IGNORED, HoldersKnow, 7",
-        "SESSIONS_ARE_IGNORED, AddsCountOnce, 6",
+        "TOKENS_ARE_IGNORED, OneHolderWrites, 4",
+        "CLOCKS_ARE_IGNORED, HoldersKnow, 1",
+        "SESSIONS_ARE_IGNORED, AddsCountOnce, 8",
         "READS_ARE_LOCAL, BarriersHold, 6",
         "COMPACTION_IS_HIDDEN, CachesAreExact, 4",
-        "PROGRESS_IS_HIDDEN, NobodyWaitsForEver, 8"
+        "PROGRESS_IS_HIDDEN, NobodyWaitsForEver, 24"
     })
     void findsAPlantedMistake(Mistake mistake, String property, int firstSeed) {
         var found = new ArrayList<String>();

@@ -282,9 +282,13 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
 
         private void strike() {
             var failing = process;
-            switch (world.random().nextInt(3)) {
+            switch (world.random().nextInt(4)) {
                 case 0 -> failing.pause();
                 case 1 -> failing.suspend();
+                case 2 -> {
+                    failing.jump(draw(ttlNanos));
+                    count("clocks jumped");
+                }
                 default -> restart();
             }
             world.time().after(draw(ttlNanos), failing::resume);
@@ -315,6 +319,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         var held = Stream.of(RecipeWish.values()).map(wish -> wish + " held");
         var rest =
                 Stream.of(
+                        "clocks jumped",
                         "locks lost",
                         "locks released",
                         "waits given up",
