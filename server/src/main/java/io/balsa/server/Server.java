@@ -107,8 +107,14 @@ public final class Server implements AutoCloseable {
     /// A member without others has nobody to wait for.
     private void leadIfAlone(MemberId self) {
         if (node.state().membership().voters().equals(Set.of(self))) {
-            node.trigger().elect(false);
+            campaign();
         }
+    }
+
+    /// Starts an election now. For who knows that all members of a new group are up, and would
+    /// otherwise wait for an election timeout.
+    public void campaign() {
+        node.trigger().elect(false);
     }
 
     private static String place(Address address) {
@@ -165,9 +171,20 @@ public final class Server implements AutoCloseable {
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
             handOver();
-            parts.close();
-            var _ = node.termination().whenComplete((_, _) -> terminate());
+            closeParts();
         }
+    }
+
+    /// The same when the whole group ends, and nobody is left to take over.
+    public void closeWithoutTransfer() {
+        if (isClosing.compareAndSet(false, true)) {
+            closeParts();
+        }
+    }
+
+    private void closeParts() {
+        parts.close();
+        var _ = node.termination().whenComplete((_, _) -> terminate());
     }
 
     /// Transfers leadership, so that the cluster continues without an election timeout. Requests

@@ -50,8 +50,8 @@ public final class BalsaCluster
         return new BalsaCluster(1);
     }
 
-    /// Three members, any one of which may fail. They take some seconds to start, because they
-    /// elect a leader.
+    /// Three members, any one of which may fail. They, too, start in under a second once the
+    /// classes are loaded.
     public static BalsaCluster ofThree() {
         return new BalsaCluster(3);
     }
@@ -107,7 +107,7 @@ public final class BalsaCluster
     /// The addresses that work in spite of all faults.
     private String[] direct() {
         return members.stream()
-                .filter(BalsaMember::isRunning)
+                .filter(member -> member.isRunning() && !member.isPaused())
                 .map(BalsaMember::direct)
                 .toArray(String[]::new);
     }
@@ -131,6 +131,7 @@ public final class BalsaCluster
             members.add(new BalsaMember(id, ports));
         }
         members.parallelStream().forEach(BalsaMember::startUnchecked);
+        members.getFirst().campaign();
         Polling.until(
                 "all members know a leader",
                 () -> members.stream().allMatch(BalsaMember::knowsALeader));

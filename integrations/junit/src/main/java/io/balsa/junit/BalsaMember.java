@@ -33,6 +33,7 @@ public final class BalsaMember {
     private final Path folder;
     private final FaultProxy clients = new FaultProxy();
     private Set<MemberId> separated = Set.of();
+    private boolean isPaused;
     private boolean hasStarted;
     private @Nullable Server server;
 
@@ -70,8 +71,8 @@ public final class BalsaMember {
         }
         settings.put("cluster.bootstrap", Boolean.toString(id == 1 && !hasStarted));
         var started = Server.start(config(settings));
-        started.separateFrom(separated);
         server = started;
+        applySeparation();
         hasStarted = true;
         clients.pointTo(started.clientAddress().port());
     }
@@ -93,11 +94,21 @@ public final class BalsaMember {
         }
     }
 
+    private IntStream otherIds() {
+        return IntStream.rangeClosed(1, ports.size()).filter(other -> other != id);
+    }
+
     private String others() {
-        return IntStream.rangeClosed(1, ports.size())
-                .filter(other -> other != id)
+        return otherIds()
                 .mapToObj(other -> other + "=127.0.0.1:" + ports.get(other - 1))
                 .collect(Collectors.joining(","));
+    }
+
+    /// Saves a new group the wait for its first election.
+    void campaign() {
+        if (server != null && ports.size() > 1) { // One that is alone does it by itself.
+            server.campaign();
+        }
     }
 
     /// Stops it. If it leads, another member takes over.
@@ -111,8 +122,15 @@ public final class BalsaMember {
     /// From now on, it reaches all other members but these.
     void separateFrom(Collection<BalsaMember> others) {
         separated = others.stream().map(other -> MemberId.of(other.id)).collect(Collectors.toSet());
+        applySeparation();
+    }
+
+    private void applySeparation() {
         if (server != null) {
-            server.separateFrom(separated);
+            server.separateFrom(
+                    isPaused
+                            ? otherIds().mapToObj(MemberId::of).collect(Collectors.toSet())
+                            : separated);
         }
     }
 
@@ -121,14 +139,29 @@ public final class BalsaMember {
         clients.cut();
     }
 
-    /// Lets the connections of its clients hang, as if the member were paused: they stay open, and
-    /// nothing arrives. New ones hang, too, until [#heal].
+    /// Lets the connections of its clients hang: they stay open, and nothing arrives. New ones
+    /// hang, too, until [#heal].
     public void freeze() {
         clients.stallAfter(0);
     }
 
-    /// Undoes [#cutOff] and [#freeze].
+    /// Makes it look like a paused process, until [#heal]: the connections of its clients hang, and
+    /// no message to or from another member arrives. If it leads, the others elect a new leader.
+    /// Its own threads and timers go on.
+    public void pause() {
+        freeze();
+        isPaused = true;
+        applySeparation();
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /// Undoes [#cutOff], [#freeze] and [#pause].
     public void heal() {
+        isPaused = false;
+        applySeparation();
         clients.cut();
         clients.heal();
     }
@@ -138,7 +171,7 @@ public final class BalsaMember {
     }
 
     public boolean isLeading() {
-        return server != null && server.state().role() instanceof Role.Leader;
+        return server != null && !isPaused && server.state().role() instanceof Role.Leader;
     }
 
     boolean countsOnAll() {
@@ -155,7 +188,10 @@ public final class BalsaMember {
     }
 
     void close() throws IOException {
-        stop();
+        if (server != null) {
+            server.closeWithoutTransfer();
+            server = null;
+        }
         clients.close();
         try (var files = Files.walk(folder)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -45,6 +45,23 @@ class BalsaClusterTest {
         }
     }
 
+    @Test
+    void goOnWithoutAPausedLeaderWhichThenCatchesUp() {
+        var paused = balsa.leader();
+
+        paused.pause();
+        var next = balsa.leader();
+        assertThat(next).isNotEqualTo(paused);
+        try (var direct = BalsaClient.of(next.endpoint())) {
+            direct.keys().put("a", "1");
+        }
+        paused.heal();
+
+        try (var direct = BalsaClient.of(paused.endpoint())) {
+            assertThat(direct.keys().text("a")).contains("1");
+        }
+    }
+
     @RepeatedTest(2)
     void beginWithoutKeysAndFaults() {
         var keys = balsa.client().keys();

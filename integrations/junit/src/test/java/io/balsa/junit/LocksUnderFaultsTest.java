@@ -92,10 +92,7 @@ class LocksUnderFaultsTest {
             case 1 -> victim.cutOff();
             case 2 -> victim.freeze();
             case 3 -> balsa.separate(victim);
-            default -> {
-                balsa.separate(victim);
-                victim.freeze();
-            }
+            default -> victim.pause();
         }
         return "a fault of " + victim;
     }
