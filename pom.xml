@@ -107,6 +107,7 @@
     <protobuf.version>4.36.1</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <shedlock.version>7.9.0</shedlock.version>
+    <shedlock-tests.version>6.6.1</shedlock-tests.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spring-boot.version>4.2.0</spring-boot.version>

@@ -35,5 +35,18 @@
       <artifactId>balsa-server-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- ShedLock's own tests, with our versions of ShedLock and JUnit. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-test-support</artifactId>
+      <version>${shedlock-tests.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,43 @@
+package io.balsa.shedlock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.testkit.TestGroup;
+
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// The tests that ShedLock publishes for its providers. They sleep and expect answers within
+/// milliseconds, so they run only on request, on an idle machine.
+@EnabledIfSystemProperty(named = "shedlock.kit", matches = "true")
+class ShedLockKitTest extends AbstractExtensibleLockProviderIntegrationTest {
+    @RegisterExtension final TestGroup group = new TestGroup();
+
+    private BalsaClient client;
+
+    @BeforeEach
+    void start() throws Exception {
+        client = group.keep(BalsaClient.of(TestGroup.endpoint(group.alone())));
+        client.keys().put("connected", "");
+    }
+
+    @Override
+    protected ExtensibleLockProvider getLockProvider() {
+        return new BalsaLockProvider(client);
+    }
+
+    @Override
+    protected void assertLocked(String name) {
+        assertThat(client.keys().get("shedlock/" + name)).isPresent();
+    }
+
+    @Override
+    protected void assertUnlocked(String name) {
+        assertThat(client.keys().get("shedlock/" + name)).isEmpty();
+    }
+}
