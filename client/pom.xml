@@ -177,6 +177,26 @@
           <useModulePath>false</useModulePath>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- LibrariesTest compares them with the list in the documents. -->
+            <id>list-libraries</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>collect</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <!-- Only the server of the tests brings it, but Netty's BOM gives it this scope. -->
+              <excludeArtifactIds>netty-transport-native-epoll</excludeArtifactIds>
+              <outputFile>${project.build.testOutputDirectory}/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
