@@ -218,7 +218,26 @@ public final class ConfigReader {
                     "cluster.join needs to know the first members of the cluster: list them under"
                             + " [[cluster.peers]]");
         }
-        return new Cluster(name, bootstrap, isJoining, peers);
+        return new Cluster(name, bootstrap, isJoining, peers, clusterId(isJoining));
+    }
+
+    private @Nullable Long clusterId(boolean isJoining) {
+        var key = "cluster.id";
+        if (!settings.has(key)) {
+            settings.tell(key, "");
+            return null;
+        }
+        var digits = settings.text(key, "0");
+        if (!digits.matches("\\p{XDigit}{1,16}")) {
+            settings.complain(
+                    key,
+                    "cluster.id must be 1 to 16 hexadecimal digits, not \"%s\"".formatted(digits));
+            return null;
+        }
+        if (!isJoining) {
+            settings.complain(key, "cluster.id is for a member that joins: set cluster.join");
+        }
+        return Long.parseUnsignedLong(digits, 16);
     }
 
     private Logging logging() {

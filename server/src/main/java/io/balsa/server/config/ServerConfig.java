@@ -104,8 +104,14 @@ public record ServerConfig(
     /// @param name members of clusters with different names refuse each other
     /// @param bootstrap create the cluster, if the data directory is empty
     /// @param isJoining join an existing cluster
-    /// @param peers the other first members
-    public record Cluster(String name, boolean bootstrap, boolean isJoining, List<Peer> peers) {
+    /// @param peers the other first members; with an `id`, any members
+    /// @param id of the cluster to join; null if it follows from the first members
+    public record Cluster(
+            String name,
+            boolean bootstrap,
+            boolean isJoining,
+            List<Peer> peers,
+            @Nullable Long id) {
         public Cluster {
             peers = List.copyOf(peers);
         }

@@ -279,6 +279,7 @@ final class ClientPortOpener {
         ConsoleRoutes.addTo(
                 routes,
                 config.console(),
+                self.cluster(),
                 () -> urls.reachable(services.store().state().membership()));
         var tracing = services.tracing();
         var pages = new WebOrigins(routes, config.http().corsOrigins(), members);

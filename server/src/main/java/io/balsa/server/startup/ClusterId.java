@@ -18,6 +18,8 @@ import java.util.TreeMap;
 /// Each first member computes it from its own configuration. So members with different
 /// configurations have different ids and refuse each other. Later the id in the data directory is
 /// used, because the configured list may have been updated. Only the name must stay the same.
+///
+/// A member that joins may be told the id in place of the first members, which no member remembers.
 public final class ClusterId {
     private ClusterId() {}
 
@@ -40,7 +42,9 @@ public final class ClusterId {
         firstMembers(config)
                 .forEach((id, at) -> members.append(id).append('=').append(at).append('\n'));
         var name = digest(config.cluster().name());
-        return (long) name << Integer.SIZE | Integer.toUnsignedLong(digest(members.toString()));
+        var told = config.cluster().id();
+        var lower = told == null ? digest(members.toString()) : told.intValue();
+        return (long) name << Integer.SIZE | Integer.toUnsignedLong(lower);
     }
 
     private static int digest(String text) {

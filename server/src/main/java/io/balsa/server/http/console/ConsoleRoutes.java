@@ -1,5 +1,6 @@
 package io.balsa.server.http.console;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.stream.Collectors.joining;
@@ -95,12 +96,11 @@ public final class ConsoleRoutes {
     /// Of the files; not known until somebody asks for the page.
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
-    private ConsoleRoutes(ConsoleMode mode, Supplier<? extends Collection<String>> members) {
+    private ConsoleRoutes(ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
         this.members = members;
         var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
         var settings =
-                "{\"changes\":%s,\"version\":\"%s\"}"
-                        .formatted(mode == ConsoleMode.ON, version == null ? "" : version);
+                JsonNodeFactory.instance.objectNode().put("changes", mode == ConsoleMode.ON).put("version", version == null ? "" : version).put("cluster", cluster).toString();
         files.put(
                 SETTINGS,
                 CompletableFuture.completedFuture(
@@ -109,13 +109,14 @@ public final class ConsoleRoutes {
 
     /// Adds the routes of the console.
     ///
+    /// @param cluster its name
     /// @param members where the members are, as in `http://10.0.0.1:*`
     public static void addTo(
-            HttpRoutes routes, ConsoleMode mode, Supplier<? extends Collection<String>> members) {
+            HttpRoutes routes, ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
         if (mode == ConsoleMode.OFF) {
             return;
         }
-        var console = new ConsoleRoutes(mode, members);
+        var console = new ConsoleRoutes(mode, cluster, members);
         routes.on(HttpMethod.GET, "/", _ -> redirect("console/"));
         routes.on(HttpMethod.GET, "/console", _ -> redirect("console/"));
         routes.on(HttpMethod.GET, "/console/{+file}", console::file);

@@ -5,6 +5,7 @@ export default {
     '99 % of writes within': '99% 的写入耗时不超过',
     'A part of this page could not be loaded.': '页面的一部分无法加载。',
     'Access': '访问权限',
+    'Add its address for clients, and what the others have set for transport, secret and TLS.': '请再加上它供客户端使用的地址，以及其他成员的传输方式、密钥和 TLS 设置。',
     'Add': '添加',
     'Add a member': '添加成员',
     'Add a role': '添加角色',

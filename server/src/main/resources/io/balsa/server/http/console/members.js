@@ -1,9 +1,9 @@
 /** The members of the group: adding, promoting and removing them, handing over, and backups. */
 import {html, useRef, useState} from './preact.js';
-import {change, connection, stream} from './api.js';
-import {toArray} from './bytes.js';
+import {change, connection, get, stream} from './api.js';
+import {ofText, toArray} from './bytes.js';
 import {Health, MemberTable, examine} from './overview.js';
-import {Change, Copy, Dialog, Failure, Field, Title, download, useLive} from './parts.js';
+import {Change, Copy, Dialog, Failure, Field, Title, download, quoted, useLive} from './parts.js';
 import {size, t} from './words.js';
 
 function AddMember({onClose, onDone}) {
@@ -12,7 +12,7 @@ function AddMember({onClose, onDone}) {
     const request = {call: 'cluster/member/add', body: {peerURLs: [`http://${address}`], isLearner}};
     return html`
         <${Change} title=${t('Add a member')} verb=${t('Add')} isReady=${/:\d+$/.test(address)} request=${request}
-            onClose=${onClose} onDone=${answer => onDone(answer.member.ID, address)}>
+            onClose=${onClose} onDone=${onDone}>
             <${Field} label=${t('Its address for other members')} hint=${t('Host and port, as in 10.0.0.4:2380.')}>
                 <input autofocus value=${address} onInput=${event => setAddress(event.target.value)} />
             <//>
@@ -21,19 +21,36 @@ function AddMember({onClose, onDone}) {
         <//>`;
 }
 
-/** How to start the member that was added. */
-function Added({id, address, members, onClose}) {
+/** Not with `URL`, which leaves out the usual ports. */
+function peerAddress({peerURLs}) {
+    return peerURLs[0].replace(/^\w+:\/\//, '');
+}
+
+/** The others refuse a member without the name and the id of their cluster. */
+function startCommand({header, member, members}, name) {
+    const address = quoted(peerAddress(member));
+    const id = BigInt(header.cluster_id).toString(16);
     const peers = members
-        .filter(({ID, peerURLs}) => ID !== id && peerURLs)
-        .map(({ID, peerURLs}) => `${ID}=${new URL(peerURLs[0]).host}`);
-    const command = `balsa serve --node-id ${id} --listen-addr ${address}`
-        + ` --set cluster.join=true --set cluster.peers=${peers.join(',')}`;
+        .filter(({ID, peerURLs}) => ID !== member.ID && peerURLs)
+        .map(each => `${each.ID}=${peerAddress(each)}`);
+    return `balsa serve --node-id ${member.ID} --listen-addr ${address} --set cluster.join=true`
+        + ` --set cluster.name=${quoted(ofText(name))} --set cluster.id=${id}`
+        + ` --set cluster.peers=${quoted(peers.join(','))}`;
+}
+
+/** How to start the member that was added. */
+function Added({answer, onClose}) {
+    const {value: settings, error} = useLive(signal => get('console/settings.json', signal), []);
+    const command = settings && startCommand(answer, settings.cluster);
     return html`
-        <${Dialog} title=${t('Member {0} was added', id)} onClose=${onClose}>
+        <${Dialog} title=${t('Member {0} was added', answer.member.ID)} onClose=${onClose}>
             <p>${t('Now start it on its machine:')}</p>
-            <pre>${command}</pre>
+            <${Failure} error=${error} />
+            ${command && html`<pre>${command}</pre>`}
+            <p>${t('Add its address for clients, and what the others have set for transport, secret and TLS.')}</p>
             <div class="buttons">
-                <${Copy} text=${command} /><button class="main" onClick=${onClose}>${t('Done')}</button>
+                ${command && html`<${Copy} text=${command} />`}
+                <button class="main" onClick=${onClose}>${t('Done')}</button>
             </div>
         <//>`;
 }
@@ -123,11 +140,11 @@ export default function Members() {
             <${MemberTable} members=${members} more=${more} />`}
         <${Backup} />
         ${dialog === 'add' && html`
-            <${AddMember} onClose=${close} onDone=${(id, address) => {
+            <${AddMember} onClose=${close} onDone=${answer => {
                 again();
-                open({id, address});
+                open({answer});
             }} />`}
-        ${dialog?.id && html`<${Added} ...${dialog} members=${members} onClose=${close} />`}
+        ${dialog?.answer && html`<${Added} answer=${dialog.answer} onClose=${close} />`}
         ${dialog?.request && html`
             <${Change} ...${dialog} onClose=${close} onDone=${again}
                 carryOut=${() => change(dialog.request.call, dialog.request.body, dialog.address)}>

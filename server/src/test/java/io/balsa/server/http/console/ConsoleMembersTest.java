@@ -1,5 +1,8 @@
 package io.balsa.server.http.console;
 
+import io.balsa.raft.testkit.network.FreePorts;
+import java.util.HashMap;
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.Server;
@@ -60,19 +63,48 @@ class ConsoleMembersTest {
         page.awaitText("Go on at " + servers.get(next - 1).clientAddress());
     }
 
+    /// When the third member is added, the members are no longer the first ones.
     @Test
-    void addsMembers() throws Exception {
-        var page = open(members.alone(), "members");
-        page.press("Add a member");
-        page.fill("Its address for other members", "127.0.0.1:1");
-        page.evaluate("document.querySelector('dialog input[type=checkbox]').click()");
-        page.press("Add");
-        page.awaitText("balsa serve --node-id");
-        page.press("Done");
-        page.awaitCount("tbody tr", 2);
+    void addsMembersThatJoinWithTheCommandItShows() throws Exception {
+        var addresses = FreePorts.choose(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        var first = members.alone(Map.of("cluster.name", "blue", "node.listen_addr", addresses.get(0)));
+        var page = open(first, "members");
+        var _ = addLearner(page, addresses.get(1));
         page.press("Promote 2");
         page.press("Promote");
         page.await("document.querySelector('dialog .failure')"); // It has not started.
+        page.press("Cancel");
+
+        var third = start(addLearner(page, addresses.get(2)));
+        TestMembers.await(() -> third.state().appliedIndex() == first.state().lastEntry().index());
+        page.press("Promote 3");
+        // The leader refuses until it has heard that the member is up to date.
+        page.press("Promote");
+        page.await("(named('Promote')?.click(), !document.querySelector('dialog'))");
+
+        TestMembers.await(() -> third.state().membership().isVoter(third.state().member()));
+        assertThat(page.errors()).isEmpty();
+    }
+
+    /// Returns the command that starts it.
+    private static String addLearner(BrowserPage page, String address) throws Exception {
+        page.press("Add a member");
+        page.fill("Its address for other members", address);
+        page.evaluate("document.querySelector('dialog input[type=checkbox]').click()");
+        page.press("Add");
+        page.awaitText("balsa serve");
+        var command = page.evaluate("document.querySelector('dialog pre').textContent").asText();
+        page.press("Done");
+        return command;
+    }
+
+    private Server start(String command) throws Exception {
+        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        settings.remove("cluster.bootstrap");
+        var options = command.replace("--node-id ", "--set node.node_id=").replace("--listen-addr ", "--set node.listen_addr=");
+        Pattern.compile("--set ([^=]+)=(\\S+)").matcher(options).results()
+                .forEach(option -> settings.put(option.group(1), option.group(2)));
+        return members.start(settings);
     }
 
     private static long leaderOf(List<Server> servers) {
