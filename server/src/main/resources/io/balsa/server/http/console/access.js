@@ -61,6 +61,19 @@ function Question({access}) {
                 && html`<small> ${t('While users are off, everybody may do everything.')}</small>`}</p>`;
 }
 
+/** The command that takes a permission away. There is none for all keys from some key on. */
+function revoking(role, key, end) {
+    if (!end) {
+        return {balsa: `role revoke-permission ${role} ${quoted(key)}`};
+    }
+    if (end === '\0') {
+        return key === '\0' ? {balsa: `role revoke-permission --prefix ${role}`} : {};
+    }
+    return end === after(key)
+        ? {balsa: `role revoke-permission --prefix ${role} ${quoted(key)}`}
+        : {balsa: `role revoke-permission ${role} ${quoted(key)} ${quoted(end)}`};
+}
+
 /** The dialogs: each has its fields, and makes a request of what was typed. */
 function dialogs(access) {
     const roles = access.roles.map(({name}) => name);
@@ -69,39 +82,39 @@ function dialogs(access) {
             title: t('Add a user'), verb: t('Add'),
             fields: [{name: 'name', label: t('Name')}, {name: 'password', label: t('Password'), type: 'password'}],
             request: typed => ({call: 'auth/user/add', body: typed,
-                balsa: `auth user add ${quoted(ofText(typed.name))}`}),
+                balsa: `user add ${quoted(ofText(typed.name))}`}),
         }),
         changePassword: name => ({
             title: t('Change the password of {0}', name), verb: t('Change'),
             fields: [{name: 'password', label: t('New password'), type: 'password'}],
             request: typed => ({call: 'auth/user/changepw', body: {name, ...typed},
-                balsa: `auth user passwd ${quoted(ofText(name))}`}),
+                balsa: `user passwd ${quoted(ofText(name))}`}),
         }),
         grantRole: user => ({
             title: t('Give {0} a role', user), verb: t('Grant'),
             fields: [{name: 'role', label: t('Role'), options: roles.includes(ROOT) ? roles : [...roles, ROOT]}],
             request: typed => ({call: 'auth/user/grant', body: {user, ...typed},
-                balsa: `auth user grant-role ${quoted(ofText(user))} ${quoted(ofText(typed.role))}`}),
+                balsa: `user grant-role ${quoted(ofText(user))} ${quoted(ofText(typed.role))}`}),
         }),
         revokeRole: (name, role) => ({
             title: t('Take the role {1} from {0}?', name, role), verb: t('Revoke'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/user/revoke', body: {name, role},
-                balsa: `auth user revoke-role ${quoted(ofText(name))} ${quoted(ofText(role))}`}),
+                balsa: `user revoke-role ${quoted(ofText(name))} ${quoted(ofText(role))}`}),
         }),
         deleteUser: name => ({
             title: t('Delete the user {0}?', name), verb: t('Delete'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/user/delete', body: {name},
-                balsa: `auth user delete ${quoted(ofText(name))}`}),
+                balsa: `user delete ${quoted(ofText(name))}`}),
         }),
         addRole: () => ({
             title: t('Add a role'), verb: t('Add'), fields: [{name: 'name', label: t('Name')}],
             request: typed => ({call: 'auth/role/add', body: typed,
-                balsa: `auth role add ${quoted(ofText(typed.name))}`}),
+                balsa: `role add ${quoted(ofText(typed.name))}`}),
         }),
         deleteRole: role => ({
             title: t('Delete the role {0}?', role), verb: t('Delete'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/role/delete', body: {role},
-                balsa: `auth role delete ${quoted(ofText(role))}`}),
+                balsa: `role delete ${quoted(ofText(role))}`}),
         }),
         permit: name => ({
             title: t('Permit something to {0}', name), verb: t('Grant'),
@@ -117,13 +130,14 @@ function dialogs(access) {
                 return {
                     call: 'auth/role/grant',
                     body: {name, perm: {permType, ...range}},
-                    balsa: `auth role grant-permission --access ${access} --prefix ${role} ${quoted(key)}`,
+                    balsa: `role grant-permission --access ${access} --prefix ${role} ${quoted(key)}`,
                 };
             },
         }),
         forbid: (role, {key, end}) => ({
             title: t('Take this permission from {0}?', role), verb: t('Revoke'), isDangerous: true, fields: [],
-            request: () => ({call: 'auth/role/revoke', body: {role, key: btoa(key), range_end: btoa(end)}}),
+            request: () => ({call: 'auth/role/revoke', body: {role, key: btoa(key), range_end: btoa(end)},
+                ...revoking(quoted(ofText(role)), key, end)}),
         }),
         enable: () => ({
             title: t('Ask everybody who they are?'), verb: t('Turn on'), fields: [],

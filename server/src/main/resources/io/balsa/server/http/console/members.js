@@ -3,13 +3,19 @@ import {html, useRef, useState} from './preact.js';
 import {change, connection, get, stream} from './api.js';
 import {ofText, toArray} from './bytes.js';
 import {Health, MemberTable, examine} from './overview.js';
-import {Change, Copy, Dialog, Failure, Field, Title, download, quoted, useLive} from './parts.js';
+import {Change, Commands, Copy, Dialog, Failure, Field, Title, download, quoted, useLive} from './parts.js';
 import {size, t} from './words.js';
 
 function AddMember({onClose, onDone}) {
     const [address, setAddress] = useState('');
     const [isLearner, setLearner] = useState(false);
-    const request = {call: 'cluster/member/add', body: {peerURLs: [`http://${address}`], isLearner}};
+    const promotion = isLearner ? '' : ' --promote';
+    const request = {
+        call: 'cluster/member/add',
+        body: {peerURLs: [`http://${address}`], isLearner},
+        // The page cannot choose an id: it does not know those of removed members.
+        balsa: `cluster add-learner --no-wait${promotion} $NEW_ID=${quoted(ofText(address))}`,
+    };
     return html`
         <${Change} title=${t('Add a member')} verb=${t('Add')} isReady=${/:\d+$/.test(address)} request=${request}
             onClose=${onClose} onDone=${onDone}>
@@ -117,7 +123,9 @@ function Backup() {
             <span role="status">${state.bytes !== undefined && size(state.bytes)}
                 ${state.done && t('Downloaded {0}.', size(state.done))}</span>
         </div>
-        <${Failure} error=${state.error} />`;
+        <${Failure} error=${state.error} />
+        <${Commands} balsa=${'snapshot save balsa.db'}
+            call="maintenance/snapshot" body=${{}} pipe="jq -r '.result.blob // empty' | base64 -d > balsa.db" />`;
 }
 
 export default function Members() {

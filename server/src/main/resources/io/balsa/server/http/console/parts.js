@@ -133,14 +133,17 @@ export function quoted(bytes) {
     return `$'${escapes.join('')}'`;
 }
 
-/** The same action for a terminal: as a command of `balsa`, if there is one, and with curl. */
-export function Commands({balsa, call, body}) {
+/**
+ * The same action for a terminal: as a command of `balsa`, if there is one, and with curl, whose
+ * answer may go through a `pipe`. `ConsoleCommandsTest` parses what views give as `balsa`.
+ */
+export function Commands({balsa, call, body, pipe}) {
     const {address, user} = connection;
     const token = user ? ' -H "Authorization: Bearer $TOKEN"' : '';
     const json = JSON.stringify(body).replaceAll("'", "'\\''");
     const lines = [
         balsa && `balsa ${balsa}`,
-        call && `curl${token} -d '${json}' ${address}v3/${call}`,
+        call && `curl${token} -d '${json}' ${address}v3/${call}${pipe ? ` | ${pipe}` : ''}`,
     ].filter(Boolean);
     return html`
         <details class="commands">
