@@ -1,9 +1,10 @@
 /** Users, roles, and what they may do. */
 import {html, useState} from './preact.js';
 import {connection, read} from './api.js';
-import {after, ofText} from './bytes.js';
+import {after, ofText, toText} from './bytes.js';
 import {Bytes, Change, Empty, Failure, Field, Table, Title, quoted, useLive} from './parts.js';
 import {ROOT, permission, reason} from './permissions.js';
+import {here, refine} from './place.js';
 import {t} from './words.js';
 
 async function load(signal) {
@@ -39,10 +40,14 @@ function Keys({of: {key, end}}) {
 
 const KINDS = {READ: 'read', WRITE: 'write', READWRITE: 'read and write'};
 
-function Question({access}) {
-    const [{user, kind, key}, set] = useState({user: access.users[0]?.name, kind: 'WRITE', key: ''});
+function Question({access, place}) {
+    const asked = toText(place.user ?? '');
+    const user = (access.users.find(({name}) => name === asked) ?? access.users[0]).name;
+    const kind = place.kind === 'READ' ? 'READ' : 'WRITE';
+    const key = toText(place.key ?? '') ?? '';
     const why = reason(access, user, kind, ofText(key));
-    const put = name => event => set(old => ({...old, [name]: event.target.value}));
+    const put = name => event =>
+        refine('access', {user: ofText(user), ...here().values, [name]: ofText(event.target.value)});
     return html`
         <h2>${t('Who may do what?')}</h2>
         <div class="bar">
@@ -174,7 +179,7 @@ function AccessDialog({title, verb, isDangerous, text, fields, request, onClose,
         <//>`;
 }
 
-export default function Access() {
+export default function Access({place}) {
     const [dialog, open] = useState(null);
     const {value: access, error, again} = useLive(load, [], 10_000);
     if (!access) {
@@ -221,7 +226,7 @@ export default function Access() {
         ${access.roles.length > 0 && html`
             <h2>${t('Roles')}</h2>
             <${Table} caption=${t('Roles')} columns=${roles} rows=${access.roles} id=${({name}) => name} />`}
-        ${access.users.length > 0 && html`<${Question} access=${access} />`}
+        ${access.users.length > 0 && html`<${Question} access=${access} place=${place} />`}
         ${dialog && html`
             <${AccessDialog} key=${dialog.title} ...${dialog} onClose=${() => open(null)} onDone=${again} />`}`;
 }

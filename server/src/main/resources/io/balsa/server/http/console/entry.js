@@ -4,7 +4,7 @@ import {change, connection, read} from './api.js';
 import {hex, ofHex, ofText, toArray, toText} from './bytes.js';
 import {Difference} from './difference.js';
 import {Bytes, Change, Commands, Copy, Empty, Failure, Field, download, quoted, useLive} from './parts.js';
-import {link} from './place.js';
+import {link, refine} from './place.js';
 import {size, t} from './words.js';
 
 /** Longer values are shown in part, until somebody asks for all. */
@@ -36,23 +36,24 @@ function dump(bytes) {
 }
 
 /** A value in the form that the reader chooses. At first that is the one that says most. */
-export function Value({bytes}) {
+function Value({bytes, place}) {
     const [isWhole, showAll] = useState(false);
-    const [chosen, choose] = useState(null);
     const text = toText(bytes);
     const json = text === null ? null : asJson(text);
-    const forms = {JSON: json, [t('Text')]: text, Hex: ''};
+    const forms = {json, text, hex: ''};
+    const titles = {json: 'JSON', text: t('Text'), hex: 'Hex'};
     const names = Object.keys(forms).filter(name => forms[name] !== null);
-    const form = names.includes(chosen) ? chosen : names[0];
+    const form = names.includes(place.as) ? place.as : names[0];
     const part = isWhole ? bytes : bytes.slice(0, SHOWN_BYTES);
-    const shown = form === 'Hex' ? dump(part) : forms[form].slice(0, isWhole ? undefined : SHOWN_BYTES);
+    const shown = form === 'hex' ? dump(part) : forms[form].slice(0, isWhole ? undefined : SHOWN_BYTES);
     return html`
         <div class="bar" role="group" aria-label=${t('Form of the value')}>
             ${names.map(name => html`
-                <button class="quiet" aria-pressed=${name === form} onClick=${() => choose(name)}>${name}</button>`)}
+                <button class="quiet" aria-pressed=${name === form}
+                    onClick=${() => refine('keys', {...place, as: name})}>${titles[name]}</button>`)}
             <span class="space"></span>
             <small>${size(bytes.length)}</small>
-            <${Copy} text=${form === 'Hex' ? hex(bytes) : forms[form]} />
+            <${Copy} text=${form === 'hex' ? hex(bytes) : forms[form]} />
             <button class="quiet" onClick=${() => download('value', [toArray(bytes)])}>${t('Download')}</button>
         </div>
         <pre tabindex="0">${shown || t('(empty)')}</pre>
@@ -176,7 +177,7 @@ export function Entry({of, place, onChange, onCollect}) {
             <${Failure} error=${error} />
             ${pair === null && html`<${Empty}>${t('This key does not exist. Its history may show what it was.')}<//>`}
             ${pair && html`<${About} pair=${pair} />`}
-            ${pair && html`<${Value} bytes=${pair.value} />`}
+            ${pair && html`<${Value} bytes=${pair.value} place=${place} />`}
             ${pair !== undefined && html`
                 <div class="buttons">
                     ${pair && connection.changes && !place.at && html`

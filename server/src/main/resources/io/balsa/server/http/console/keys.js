@@ -1,7 +1,7 @@
 /** The keys as folders, and beside them the one that was chosen. */
 import {html, useEffect, useState} from './preact.js';
 import {connection} from './api.js';
-import {ofText, startingWith} from './bytes.js';
+import {ofText, startingWith, toText} from './bytes.js';
 import {NewKey, Entry} from './entry.js';
 import {ENTRIES_PER_PAGE, countKeys, list, search} from './folders.js';
 import {Bytes, Change, Empty, Failure, Field, Title, quoted, useLive} from './parts.js';
@@ -175,13 +175,13 @@ function SearchBar({place}) {
     return html`
         <form class="bar" role="search" onSubmit=${onSubmit}>
             <input type="search" name="find" aria-label=${t('Search')} placeholder=${t('Part of a key')}
-                defaultValue=${find} />
+                defaultValue=${toText(find)} />
             <label>
                 <input type="checkbox" name="values" value="1" defaultChecked=${Boolean(values)} />
                 ${' '}${t('also in values')}
             </label>
             <button>${t('Search')}</button>
-            <label>${t('Separator')} <input class="short" name="sep" defaultValue=${sep} maxlength="8" /></label>
+            <label>${t('Separator')} <input class="short" name="sep" defaultValue=${toText(sep)} maxlength="8" /></label>
         </form>`;
 }
 

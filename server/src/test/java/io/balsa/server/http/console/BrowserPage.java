@@ -115,6 +115,11 @@ final class BrowserPage implements WebSocket.Listener {
         send("Page.navigate", Map.of("url", target.toString()));
     }
 
+    /// The link to what the page shows now.
+    URI link() throws Exception {
+        return URI.create(evaluate("location.href").asText());
+    }
+
     /// The value of an expression, which may use what [#FINDERS] defines.
     JsonNode evaluate(String expression) throws Exception {
         var result =

@@ -1,10 +1,8 @@
 package io.balsa.server.http.console;
 
-import io.balsa.raft.testkit.network.FreePorts;
-import java.util.HashMap;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
@@ -12,8 +10,10 @@ import io.balsa.server.TestMembers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// The console with several members, with users, and with other settings.
 class ConsoleMembersTest {
@@ -67,7 +67,8 @@ class ConsoleMembersTest {
     @Test
     void addsMembersThatJoinWithTheCommandItShows() throws Exception {
         var addresses = FreePorts.choose(3).stream().map(port -> "127.0.0.1:" + port).toList();
-        var first = members.alone(Map.of("cluster.name", "blue", "node.listen_addr", addresses.get(0)));
+        var first =
+                members.alone(Map.of("cluster.name", "blue", "node.listen_addr", addresses.get(0)));
         var page = open(first, "members");
         var _ = addLearner(page, addresses.get(1));
         page.press("Promote 2");
@@ -101,8 +102,12 @@ class ConsoleMembersTest {
     private Server start(String command) throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.folder()));
         settings.remove("cluster.bootstrap");
-        var options = command.replace("--node-id ", "--set node.node_id=").replace("--listen-addr ", "--set node.listen_addr=");
-        Pattern.compile("--set ([^=]+)=(\\S+)").matcher(options).results()
+        var options =
+                command.replace("--node-id ", "--set node.node_id=")
+                        .replace("--listen-addr ", "--set node.listen_addr=");
+        Pattern.compile("--set ([^=]+)=(\\S+)")
+                .matcher(options)
+                .results()
                 .forEach(option -> settings.put(option.group(1), option.group(2)));
         return members.start(settings);
     }
@@ -138,7 +143,69 @@ class ConsoleMembersTest {
         page.awaitText("by the role root");
         page.press("Log out");
         page.awaitText("This cluster asks who you are.");
+
+        page.fill("User", "root");
+        page.fill("Password", "secret");
+        page.press("Log in");
+        page.press("Turn users off");
+        page.press("Turn off");
+        page.awaitText("Everybody who reaches a member may read and change everything.");
+        assertThat(http.post(server, "/v3/kv/put", "{'key':'YQ=='}")).startsWith("200 ");
         assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void changesRolesAndUsersAndHasALinkToWhatTheyMay() throws Exception {
+        var server = members.alone();
+        addUsers(server, "ann", "zoë");
+        var page = open(server, "access");
+        page.press("Add a role");
+        page.fill("Name", "app");
+        confirm(page, "Add", "balsa role add app");
+        page.press("Permit …");
+        page.fill("Keys that begin with", "app/");
+        confirm(page, "Grant", "balsa role grant-permission --access read --prefix app app/");
+        page.press("Add a role …");
+        confirm(page, "Grant", "balsa user grant-role 'zoë' app");
+        page.awaitCount(".tag", 2);
+        page.choose("User", "zoë");
+        page.fill("Key", "app/a");
+        page.awaitText("None of the roles permits it.");
+        page.choose("Kind of access", "read");
+        page.awaitText("by the role app");
+        BROWSER.open(page.link()).awaitText("by the role app");
+
+        page.press("Revoke");
+        confirm(page, "Revoke", "balsa role revoke-permission --prefix app app/");
+        page.awaitText("None of the roles permits it.");
+        page.press("Revoke app");
+        confirm(page, "Revoke", "balsa user revoke-role 'zoë' app");
+        page.awaitCount(".tag", 0);
+        page.press("Delete");
+        confirm(page, "Delete", "balsa role delete app");
+        page.awaitCount("table", 1);
+        page.press("Delete");
+        confirm(page, "Delete", "balsa user delete 'zoë'");
+
+        assertThat(http.postJson(server, "/v3/auth/user/list", "{}").get("users"))
+                .hasToString("[\"ann\"]");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    /// Carries out the change of the dialog that shows this command.
+    private static void confirm(BrowserPage page, String verb, String command) throws Exception {
+        page.await(
+                "document.querySelector('dialog[open] code').textContent === "
+                        + BrowserPage.literal(command));
+        page.press(verb);
+        page.awaitCount("dialog", 0);
+    }
+
+    private void addUsers(Server server, String... names) throws Exception {
+        for (var name : names) {
+            var user = "{'name':'%s','options':{'no_password':true}}".formatted(name);
+            var _ = http.postJson(server, "/v3/auth/user/add", user);
+        }
     }
 
     /// Whenever a token ends, the page gets another one while somebody uses it. A new password ends

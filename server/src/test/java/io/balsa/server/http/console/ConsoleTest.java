@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.slf4j.LoggerFactory;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -282,6 +283,33 @@ class ConsoleTest {
         page.await("!text().includes('wait to be made')");
 
         assertThat(value("both/a") + value("both/b")).isEqualTo("22");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void searchesValuesInFoldersOfAnotherSeparatorAndHasALinkToWhatItShows() throws Exception {
+        put("colon:a:x", "hay");
+        put("colon:a:y", "Nähnadel");
+        var page = open("keys?in=colon:");
+        page.awaitText("a:x");
+        page.fill("Separator", ":");
+        page.press("Search");
+        page.press("a:");
+        page.await("named('x') && named('y')");
+
+        page.fill("Search", "ähnadel");
+        page.press("Search");
+        page.awaitText("0 keys were found.");
+        page.evaluate("field('also in values').click()");
+        page.press("Search");
+        page.awaitText("1 key was found.");
+        page.press("y");
+        page.press("Hex");
+        page.awaitText("4e c3 a4");
+
+        var linked = BROWSER.open(page.link());
+        linked.awaitText("1 key was found.");
+        linked.awaitText("4e c3 a4");
         assertThat(page.errors()).isEmpty();
     }
 
