@@ -41,8 +41,10 @@ public final class ClientPort implements AutoCloseable {
     /// gRPC would let it grow to 8 MiB.
     private static final int WINDOW_BYTES = 1 << 20;
 
-    /// The shortest time between pings of a client, as in etcd.
-    private static final long KEEP_ALIVE_NANOS_MIN = SECONDS.toNanos(5);
+    /// The shortest time between pings of a client. Clients may ping every 5 seconds, as in etcd.
+    /// But after a ping that was delayed the next one seems early, and gRPC closes an idle
+    /// connection at the third early one, however long ago the others were.
+    static final long KEEP_ALIVE_NANOS_MIN = SECONDS.toNanos(1);
 
     /// A client may cancel all its calls twice within this time. One that resets more streams only
     /// wants to keep the port busy.

@@ -11,6 +11,7 @@ public final class Http2Frames {
     public static final int DATA = 0;
     public static final int HEADERS = 1;
     public static final int RST_STREAM = 3;
+    public static final int PING = 6;
 
     /// To be ignored (RFC 9113 §5.5).
     public static final int UNKNOWN = 100;
