@@ -2,6 +2,8 @@ package io.balsa.server.port;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
+import io.balsa.kv.store.Problem;
+import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -45,12 +47,21 @@ public final class CallErrorInterceptor implements ServerInterceptor {
     private Status status(String method, RuntimeException failure) {
         if (failure instanceof StatusRuntimeException known) {
             return known.getCause() instanceof InvalidProtocolBufferException broken
-                    ? Status.INVALID_ARGUMENT.withDescription(
-                            "this is no message of %s: %s".formatted(method, broken.getMessage()))
+                    ? Status.INVALID_ARGUMENT.withDescription(description(method, broken))
                     : known.getStatus();
         }
         UNEXPECTED.log("could not answer " + method, failure);
         return BUG;
+    }
+
+    /// Protobuf gives up on a very deep transaction before the service can refuse it. Only the text
+    /// of its exception tells that from other failures.
+    private static String description(String method, InvalidProtocolBufferException broken) {
+        var reason = String.valueOf(broken.getMessage());
+        var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
+        return isTransaction && reason.contains("too many levels of nesting")
+                ? "etcdserver: " + Problem.TOO_DEEP.message()
+                : "this is no message of %s: %s".formatted(method, reason);
     }
 
     private final class Answering<Q> extends SimpleForwardingServerCallListener<Q> {

@@ -1,0 +1,103 @@
+package io.balsa.server.etcd;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.UnknownFieldSet;
+
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
+
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.Collections;
+import java.util.List;
+
+/// Requests that are wrong whatever the store holds, and reads, are refused before the log. Whether
+/// the lease or the revision of a write exists is only known when it is applied, as in etcd.
+class RefusedRequestsTest {
+    private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
+    private static final RequestOp PUT_OPERATION =
+            RequestOp.newBuilder().setRequestPut(PUT).build();
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    @Test
+    void areAnsweredInTheWordsOfEtcdAndLeaveNoEntryInTheLog() throws Exception {
+        var server = members.alone();
+        var channel = members.channel(server);
+        var kv = KVGrpc.newBlockingStub(channel);
+        var forEver = LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build();
+        var leases = LeaseGrpc.newBlockingStub(channel);
+
+        // Again if the member has written an entry of its own, as it does soon after its start.
+        TestMembers.await(() -> {
+            var before = server.state().lastEntry();
+            assertRefused("too large lease TTL", () -> leases.leaseGrant(forEver));
+            sendBadTransactions(kv);
+            sendBadOperations(kv);
+            return server.state().lastEntry().equals(before);
+        });
+    }
+
+    private static void sendBadOperations(KVBlockingStub kv) {
+        var hugeKey = PUT.toBuilder().setKey(copyFromUtf8("k".repeat(10_000_000))).build();
+        var twoValues = PUT.toBuilder().setValue(PUT.getKey()).setIgnoreValue(true).build();
+        var future = RangeRequest.newBuilder().setKey(PUT.getKey()).setRevision(1_000).build();
+        var unknownOrder =
+                RangeRequest.newBuilder().setKey(PUT.getKey()).setSortOrderValue(9).build();
+
+        assertRefused("key is not provided", () -> kv.put(PutRequest.getDefaultInstance()));
+        assertRefused(
+                "key is not provided",
+                () -> kv.deleteRange(DeleteRangeRequest.getDefaultInstance()));
+        assertRefused("request is too large", () -> kv.put(hugeKey));
+        assertRefused("value is provided", () -> kv.put(twoValues));
+        assertRefused("mvcc: required revision is a future revision", () -> kv.range(future));
+        assertRefused("invalid sort option", () -> kv.range(unknownOrder));
+    }
+
+    private static void sendBadTransactions(KVBlockingStub kv) {
+        assertRefused("duplicate key given in txn request", () -> kv.txn(puts(2)));
+        assertRefused("too many operations in txn request", () -> kv.txn(puts(10_000)));
+        // Too deep for the store, for the service, and for protobuf.
+        for (var depth : List.of(9, 40, 1_000)) {
+            assertRefused("transactions are nested too deep", () -> kv.txn(nested(depth)));
+        }
+    }
+
+    private static TxnRequest puts(int count) {
+        return TxnRequest.newBuilder()
+                .addAllSuccess(Collections.nCopies(count, PUT_OPERATION))
+                .build();
+    }
+
+    /// The inner ones are bytes already, so that the client needs no deep stack to send it.
+    private static TxnRequest nested(int depth) {
+        var txn = puts(1);
+        for (var level = 1; level < depth; level++) {
+            var inner = UnknownFieldSet.Field.newBuilder().addLengthDelimited(txn.toByteString());
+            var fields =
+                    UnknownFieldSet.newBuilder()
+                            .addField(RequestOp.REQUEST_TXN_FIELD_NUMBER, inner.build());
+            var operation = RequestOp.newBuilder().setUnknownFields(fields.build());
+            txn = TxnRequest.newBuilder().addSuccess(operation).build();
+        }
+        return txn;
+    }
+
+    private static void assertRefused(String words, ThrowingCallable request) {
+        assertThatThrownBy(request).hasMessageContaining("etcdserver: " + words);
+    }
+}
