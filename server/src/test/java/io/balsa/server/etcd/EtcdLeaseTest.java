@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Futures;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.server.Server;
 import io.balsa.server.TestMembers;
@@ -26,6 +28,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 
 import org.junit.jupiter.api.Test;
@@ -38,10 +41,11 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 class EtcdLeaseTest {
     private static final int MANY = 10_000;
+    private static final int AT_A_TIME = 250;
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -156,21 +160,35 @@ class EtcdLeaseTest {
 
     @Test
     void thousandsOfLeasesThatEndAtOnceAreGoneSoon() throws Exception {
-        var server = members.alone();
-        var stub = LeaseGrpc.newFutureStub(channel(server));
-        var granted =
-                LongStream.rangeClosed(1, MANY)
-                        .mapToObj(id ->
-                                stub.leaseGrant(
-                                        LeaseGrantRequest.newBuilder().setTTL(1).setID(id).build()))
-                        .toList();
-        for (var each : granted) {
-            var _ = each.get(60, TimeUnit.SECONDS);
+        var server =
+                members.alone(Map.of("limits.txn_operations_max", Integer.toString(AT_A_TIME)));
+        for (var granted = 0; granted < MANY; granted += AT_A_TIME) {
+            TestMembers.await(() -> grantShortLeasesWithKeys(server));
         }
 
         TestMembers.await(() ->
                 leases(server).leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesCount()
                         == 0);
+        assertThat(count(server)).isZero();
+    }
+
+    /// Returns false if the machine was so slow that a lease ended before it got its key.
+    private boolean grantShortLeasesWithKeys(Server server) {
+        var stub = LeaseGrpc.newFutureStub(channel(server)).withDeadlineAfter(60, TimeUnit.SECONDS);
+        var request = LeaseGrantRequest.newBuilder().setTTL(1).build();
+        var txn = TxnRequest.newBuilder();
+        for (var grant :
+                Stream.generate(() -> stub.leaseGrant(request)).limit(AT_A_TIME).toList()) {
+            var id = Futures.getUnchecked(grant).getID();
+            var put = PutRequest.newBuilder().setKey(copyFromUtf8("k" + id)).setLease(id);
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
+        }
+        try {
+            return kv(server).txn(txn.build()).getSucceeded();
+        } catch (StatusRuntimeException refused) {
+            assertThat(refused).hasMessageContaining("requested lease not found");
+            return false;
+        }
     }
 
     /// The lease outlives its leader as long as it is renewed, through any member, and no longer.
