@@ -42,6 +42,7 @@ public final class ConsoleRoutes {
             List.of(
                     INDEX,
                     "access.js",
+                    "actions.js",
                     "activity.js",
                     "api.js",
                     "audit.js",

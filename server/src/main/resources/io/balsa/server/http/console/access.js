@@ -1,8 +1,9 @@
 /** Users, roles, and what they may do. */
 import {html, useState} from './preact.js';
+import {Change, quoted} from './actions.js';
 import {connection, read} from './api.js';
-import {after, ofText, toText} from './bytes.js';
-import {Bytes, Change, Empty, Failure, Field, Table, Title, quoted, useLive} from './parts.js';
+import {Bytes, after, ofText, toText} from './bytes.js';
+import {Empty, Failure, Field, Table, Title, useLive} from './parts.js';
 import {ROOT, permission, reason} from './permissions.js';
 import {here, refine} from './place.js';
 import {t} from './words.js';

@@ -1,8 +1,8 @@
 /** Who did what, from where, as the members have logged it. */
 import {html} from './preact.js';
 import {ask, connection, findMembers} from './api.js';
-import {Bytes, Empty, Failure, Table, Title, useLive} from './parts.js';
-import {ofText, toText} from './bytes.js';
+import {Bytes, ofText, toText} from './bytes.js';
+import {Empty, Failure, Table, Title, useLive} from './parts.js';
 import {refine} from './place.js';
 import {clockTime, many, t} from './words.js';
 

@@ -2,6 +2,8 @@
  * Keys and values are any bytes. In this page they are strings with one character for each byte, as
  * `atob` returns them: they can be compared, cut and searched like text, and no byte is lost.
  */
+import {html} from './preact.js';
+import {t} from './words.js';
 
 /** The bytes of a text in UTF-8. */
 export function ofText(text) {
@@ -46,6 +48,14 @@ function unseen(character) {
     return usual ?? `\\u{${character.codePointAt(0).toString(16)}}`;
 }
 
+/** A key or value on one line, with everything visible. */
+export function Bytes({of, from = 0, max = 200}) {
+    const text = shown(of.slice(from, from + max));
+    const rest = of.length > from + max ? '…' : '';
+    const isText = toText(of.slice(from, from + max)) !== null || rest;
+    return html`<bdi class=${isText ? 'bytes' : 'bytes binary'}>${text || t('(empty)')}${rest}</bdi>`;
+}
+
 /** Two digits for each byte. */
 export function hex(bytes) {
     return Array.from(bytes, byte => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
@@ -58,15 +68,6 @@ export function ofHex(text) {
         return null;
     }
     return digits.replace(/../g, pair => String.fromCharCode(parseInt(pair, 16)));
-}
-
-/** For links. A text is written as everywhere on the web. */
-export function toLink(bytes) {
-    return bytes.replace(/[^\w./~:-]/g, byte => '%' + hex(byte).toUpperCase());
-}
-
-export function ofLink(link) {
-    return link.replace(/%([0-9a-f]{2})/gi, (_, pair) => String.fromCharCode(parseInt(pair, 16)));
 }
 
 /** The fields of a request for all keys that begin with these bytes. */

@@ -1,9 +1,10 @@
 /** One key with its value: shows it, and edits it without overwriting what somebody else wrote. */
 import {html, useRef, useState} from './preact.js';
+import {Change, Commands, Copy, download, quoted} from './actions.js';
 import {change, connection, read} from './api.js';
-import {hex, ofHex, ofText, toArray, toText} from './bytes.js';
+import {Bytes, hex, ofHex, ofText, toArray, toText} from './bytes.js';
 import {Difference} from './difference.js';
-import {Bytes, Change, Commands, Copy, Empty, Failure, Field, download, quoted, useLive} from './parts.js';
+import {Empty, Failure, Field, useLive} from './parts.js';
 import {link, refine} from './place.js';
 import {size, t} from './words.js';
 

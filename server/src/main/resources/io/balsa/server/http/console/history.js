@@ -1,10 +1,11 @@
 /** What a key or a folder was: its changes, the difference of any two, and how to go back. */
 import {html, useState} from './preact.js';
+import {Change, quoted} from './actions.js';
 import {change, connection, read} from './api.js';
-import {ofText, startingWith, toText} from './bytes.js';
+import {Bytes, ofText, startingWith, toText} from './bytes.js';
 import {Difference} from './difference.js';
 import {changesSince, currentRevision} from './events.js';
-import {Bytes, Change, Empty, Failure, Table, Title, quoted, useLive} from './parts.js';
+import {Empty, Failure, Table, Title, useLive} from './parts.js';
 import {go, link, refine} from './place.js';
 import {Time, timesOf} from './times.js';
 import {count, many, t} from './words.js';

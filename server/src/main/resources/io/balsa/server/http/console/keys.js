@@ -1,10 +1,11 @@
 /** The keys as folders, and beside them the one that was chosen. */
 import {html, useEffect, useState} from './preact.js';
+import {Change, quoted} from './actions.js';
 import {connection} from './api.js';
-import {ofText, startingWith, toText} from './bytes.js';
-import {NewKey, Entry} from './entry.js';
+import {Bytes, ofText, startingWith, toText} from './bytes.js';
+import {Entry, NewKey} from './entry.js';
 import {ENTRIES_PER_PAGE, countKeys, list, search} from './folders.js';
-import {Bytes, Change, Empty, Failure, Field, Title, quoted, useLive} from './parts.js';
+import {Empty, Failure, Field, Title, useLive} from './parts.js';
 import {ownPermissions} from './permissions.js';
 import {go, link} from './place.js';
 import {Waiting, useTransaction} from './transaction.js';

@@ -1,7 +1,9 @@
 /** Leases: how long they still last, and the keys that go with them. */
 import {html, useEffect, useState} from './preact.js';
+import {Change} from './actions.js';
 import {connection, get, read} from './api.js';
-import {Bytes, Change, Empty, Failure, Table, Title, useLive} from './parts.js';
+import {Bytes} from './bytes.js';
+import {Empty, Failure, Table, Title, useLive} from './parts.js';
 import {link} from './place.js';
 import {count, duration, many, t} from './words.js';
 

@@ -1,9 +1,11 @@
 /** Who holds which lock or leads which election, since when, and who waits. */
 import {html, useState} from './preact.js';
+import {Change, quoted} from './actions.js';
 import {connection} from './api.js';
+import {Bytes} from './bytes.js';
 import {currentRevision} from './events.js';
 import {leaseName} from './leases.js';
-import {Bytes, Change, Empty, Failure, Title, quoted, useLive} from './parts.js';
+import {Empty, Failure, Title, useLive} from './parts.js';
 import {link} from './place.js';
 import {heldSince, loadQueues} from './queues.js';
 import {Time, timesOf} from './times.js';

@@ -1,7 +1,7 @@
 /** The frame around the views: navigation, login, and what the page knows about its connection. */
 import {html, render, useEffect, useLayoutEffect, useState} from './preact.js';
 import {begin, dismissNotice, logIn, logOut, useAdminToken, useConnection} from './api.js';
-import {Dialog, Failure, Field} from './parts.js';
+import {Dialog, Failure, Field, useLive, usePainted} from './parts.js';
 import {here, link, usePlace} from './place.js';
 import {LANGUAGES, language, speak, t} from './words.js';
 
@@ -38,7 +38,7 @@ function Choice({label, value, options, onChange}) {
 }
 
 function Theme() {
-    const [theme, set] = useState(localStorage.getItem(THEME) ?? 'auto');
+    const [theme, set] = useState(document.documentElement.dataset.theme);
     useEffect(() => {
         localStorage.setItem(THEME, theme);
         document.documentElement.dataset.theme = theme;
@@ -110,22 +110,40 @@ function useView(name) {
     return view;
 }
 
+/**
+ * Has the first view been painted with its data? Other requests wait for that, and so does what is
+ * slow to draw: the icon, and the names of languages, for which the browser looks for fonts.
+ */
+function useSettled() {
+    const {value: hasData} = useLive(() => Promise.resolve(first.begun).then(() => true), []);
+    const isSettled = usePainted(Boolean(hasData)) || !first.begun;
+    useLayoutEffect(() => {
+        if (isSettled) {
+            begin();
+        }
+    }, [isSettled]);
+    return isSettled;
+}
+
 function Page() {
     const place = usePlace();
     const {address, notice, isLost, user, needsLogin} = useConnection();
     const {name, View, error} = useView(place.view);
+    const isSettled = useSettled();
     return html`
         <a class="skip" href="#main" onClick=${event => {
             event.preventDefault();
             document.querySelector('main h1')?.focus();
         }}>${t('To the content')}</a>
         <header class="top">
-            <a class="name" href=${link('overview')}><img src=${icon} alt="" width="20" height="20" />Balsa</a>
+            <a class="name" href=${link('overview')}>
+                <span class="icon">${isSettled && html`<img src=${icon} alt="" />`}</span>Balsa</a>
             <span class="address">${new URL(address).host}</span>
             <span class="space"></span>
             ${user && html`<span>${user}</span><button class="quiet" onClick=${logOut}>${t('Log out')}</button>`}
-            <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${speak} />
-            <${Theme} />
+            ${isSettled && html`
+                <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${speak} />
+                <${Theme} />`}
         </header>
         <${Navigation} view=${place.view} />
         <main>
@@ -142,5 +160,5 @@ function Page() {
 }
 
 const first = await load(here().view);
+document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? 'auto';
 render(html`<${Page} />`, document.body);
-first.begun?.finally(begin) ?? begin(); // The data of the first view comes first.

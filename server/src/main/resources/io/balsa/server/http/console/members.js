@@ -1,9 +1,10 @@
 /** The members of the group: adding, promoting and removing them, handing over, and backups. */
 import {html, useRef, useState} from './preact.js';
+import {Change, Commands, Copy, download, quoted} from './actions.js';
 import {change, connection, get, stream} from './api.js';
 import {ofText, toArray} from './bytes.js';
 import {Health, MemberTable, examine} from './overview.js';
-import {Change, Commands, Copy, Dialog, Failure, Field, Title, download, quoted, useLive} from './parts.js';
+import {Dialog, Failure, Field, Title, useLive} from './parts.js';
 import {size, t} from './words.js';
 
 function AddMember({onClose, onDone}) {

@@ -1,7 +1,7 @@
 /** How the cluster is, in one sentence, and its members. */
 import {html} from './preact.js';
 import {ask, connection, findMembers, forgetMembers} from './api.js';
-import {Failure, Table, Title, useLive} from './parts.js';
+import {Failure, Table, Title, useLive, usePainted} from './parts.js';
 import {count, many, size, t} from './words.js';
 
 /** A follower that lacks more entries than this is worth a word. */
@@ -26,7 +26,7 @@ async function examineOne(address) {
         ask(address, 'v3/maintenance/status', {}).catch(() => null),
         lately(address, 'health?serializable=true', 15_000),
     ]);
-    return {status, health, version: versionOf(address)};
+    return {status, health};
 }
 
 /** The members, each with what it says about itself. The nearest is asked before all are known. */
@@ -45,13 +45,11 @@ export async function examine() {
     return examined;
 }
 
-const versions = new Map();
-
-/** The version, or nothing while it is being asked for: nobody waits for that. */
-function versionOf(address) {
-    // It is not there without a package, as in a build.
-    lately(address, 'console/settings.json', 60_000).then(said => versions.set(address, said?.version));
-    return versions.get(address);
+/** Nobody waits for the version. A member has none without a package, as in a build. */
+function Version({of: {address, status}}) {
+    const isDue = usePainted(Boolean(status));
+    const {value} = useLive(async () => isDue && lately(address, 'console/settings.json', 60_000), [isDue, status]);
+    return value?.version || '–';
 }
 
 function isLeader({status, ID}) {
@@ -183,7 +181,7 @@ export function MemberTable({members, more = []}) {
         {name: t('Store'), kind: 'number', cell: ({status}) => (status ? size(status.dbSize ?? 0) : '–')},
         {name: t('Disk'), kind: 'word', cell: ({status, health}) => diskOf(status, health)},
         {name: t('Term'), kind: 'number', cell: ({status}) => (status ? count(status.raftTerm) : '–')},
-        {name: t('Version'), kind: 'word', cell: ({version}) => version || '–'},
+        {name: t('Version'), kind: 'word', cell: member => html`<${Version} of=${member} />`},
         ...more,
     ];
     return html`<${Table} caption=${t('Members')} columns=${columns} rows=${members} id=${member => member.ID} />`;
@@ -216,7 +214,8 @@ function examineNext() {
 export default function Overview() {
     const {value: members, error} = useLive(examineNext, [], 5000);
     // Not needed for the first picture, so it does not take time from it.
-    const {value: activity} = useLive(async () => members && import('./activity.js'), [!members]);
+    const isPainted = usePainted(Boolean(members));
+    const {value: activity} = useLive(async () => isPainted && import('./activity.js'), [isPainted]);
     return html`
         <${Title} title=${t('Overview')} />
         <${Failure} error=${error} />

@@ -3,7 +3,15 @@
  * state has a link. Values are bytes (see `bytes.js`).
  */
 import {useEffect, useState} from './preact.js';
-import {ofLink, toLink} from './bytes.js';
+
+/** A text is written as everywhere on the web. */
+function toLink(bytes) {
+    return bytes.replace(/[^\w./~:-]/g, byte => '%' + byte.charCodeAt(0).toString(16).padStart(2, '0').toUpperCase());
+}
+
+function ofLink(link) {
+    return link.replace(/%([0-9a-f]{2})/gi, (_, pair) => String.fromCharCode(parseInt(pair, 16)));
+}
 
 /** The link to a view, as in `#/keys?in=app/&key=app/a`. Empty values are left out. */
 export function link(view, values = {}) {

@@ -1,8 +1,9 @@
 /** Services that say where they are: those of the Java client's registry, and those of etcd's for gRPC. */
 import {html} from './preact.js';
-import {ofText, startingWith, toText} from './bytes.js';
+import {Commands, quoted} from './actions.js';
+import {Bytes, ofText, startingWith, toText} from './bytes.js';
 import {Left, leaseName, loadLeases} from './leases.js';
-import {Bytes, Commands, Empty, Failure, Table, Title, quoted, useLive} from './parts.js';
+import {Empty, Failure, Table, Title, useLive} from './parts.js';
 import {link} from './place.js';
 import {readTogether} from './queues.js';
 import {Time, timesOf} from './times.js';

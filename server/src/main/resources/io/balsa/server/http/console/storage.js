@@ -1,9 +1,11 @@
 /** What fills the store, and how to make room. */
 import {html, useState} from './preact.js';
+import {Change} from './actions.js';
 import {ask, connection, findMembers, post, read} from './api.js';
+import {Bytes} from './bytes.js';
 import {currentRevision} from './events.js';
 import {list} from './folders.js';
-import {Bytes, Change, Empty, Failure, Table, Title, useLive} from './parts.js';
+import {Empty, Failure, Table, Title, useLive} from './parts.js';
 import {link} from './place.js';
 import {count, many, size, t} from './words.js';
 

@@ -1,8 +1,9 @@
 /** Several changes that are made together or not at all. */
 import {html, useState} from './preact.js';
+import {Change} from './actions.js';
 import {change} from './api.js';
+import {Bytes} from './bytes.js';
 import {Difference} from './difference.js';
-import {Bytes, Change} from './parts.js';
 import {many, t} from './words.js';
 
 /** They outlive the view, so that the reader can look elsewhere meanwhile. */

@@ -1,8 +1,9 @@
 /** Changes of keys while they happen. */
 import {html, useEffect, useMemo, useRef, useState} from './preact.js';
-import {ofText, startingWith, toText} from './bytes.js';
+import {Commands, quoted} from './actions.js';
+import {Bytes, ofText, startingWith, toText} from './bytes.js';
 import {currentRevision, watch} from './events.js';
-import {Bytes, Commands, Empty, Failure, Table, Title, quoted} from './parts.js';
+import {Empty, Failure, Table, Title} from './parts.js';
 import {go, link, refine} from './place.js';
 import {clockTime, many, t} from './words.js';
 

@@ -33,8 +33,10 @@ export function many(number, one, more) {
     return t(Number(number) === 1 ? one : more, count(number));
 }
 
+/** As both languages write it. Not with `Intl`, whose first use would delay the first picture. */
 export function count(number) {
-    return Number(number).toLocaleString(language);
+    const rounded = String(Number(Number(number).toFixed(3)));
+    return rounded.replace(/\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 }
 
 /** Bytes with a unit that suits them. */
@@ -43,7 +45,7 @@ export function size(bytes) {
     for (const unit of ['B', 'KiB', 'MiB', 'GiB']) {
         if (left < 1024 || unit === 'GiB') {
             const digits = unit === 'B' || left >= 100 ? 0 : 1;
-            return `${left.toLocaleString(language, {maximumFractionDigits: digits})} ${unit}`;
+            return `${count(left.toFixed(digits))} ${unit}`;
         }
         left /= 1024;
     }
