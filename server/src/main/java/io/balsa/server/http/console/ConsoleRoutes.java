@@ -1,9 +1,10 @@
 package io.balsa.server.http.console;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRequest;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Serves the files of the console under `/console/`.
@@ -36,6 +38,9 @@ public final class ConsoleRoutes {
 
     private static final String INDEX = "index.html";
     private static final String SETTINGS = "settings.json";
+
+    /// A comment of a script that begins a line, with two stars.
+    private static final Pattern DOCUMENTATION = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
 
     /// The files in this package, except for [#SETTINGS].
     static final List<String> OWN_FILES =
@@ -97,11 +102,17 @@ public final class ConsoleRoutes {
     /// Of the files; not known until somebody asks for the page.
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
-    private ConsoleRoutes(ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
+    private ConsoleRoutes(
+            ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
         this.members = members;
         var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
         var settings =
-                JsonNodeFactory.instance.objectNode().put("changes", mode == ConsoleMode.ON).put("version", version == null ? "" : version).put("cluster", cluster).toString();
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("changes", mode == ConsoleMode.ON)
+                        .put("version", version == null ? "" : version)
+                        .put("cluster", cluster)
+                        .toString();
         files.put(
                 SETTINGS,
                 CompletableFuture.completedFuture(
@@ -113,7 +124,10 @@ public final class ConsoleRoutes {
     /// @param cluster its name
     /// @param members where the members are, as in `http://10.0.0.1:*`
     public static void addTo(
-            HttpRoutes routes, ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
+            HttpRoutes routes,
+            ConsoleMode mode,
+            String cluster,
+            Supplier<? extends Collection<String>> members) {
         if (mode == ConsoleMode.OFF) {
             return;
         }
@@ -144,8 +158,18 @@ public final class ConsoleRoutes {
 
     private ConsoleFile load(String name) {
         var type = CONTENT_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-        var content = read(name);
+        var isOwnScript = name.endsWith(".js") && OWN_FILES.contains(name);
+        var content = isOwnScript ? withoutDocumentation(read(name)) : read(name);
         return ConsoleFile.of(String.valueOf(type), name.equals(INDEX) ? linked(content) : content);
+    }
+
+    /// Browsers need not load what is written for people. Lines keep their numbers, so that an
+    /// error in a browser names the line of the source.
+    private static byte[] withoutDocumentation(byte[] script) {
+        return DOCUMENTATION
+                .matcher(new String(script, UTF_8))
+                .replaceAll(comment -> comment.group().replaceAll("[^\n]", ""))
+                .getBytes(UTF_8);
     }
 
     /// The links of the page lead to a folder that is named after the content of all files. So

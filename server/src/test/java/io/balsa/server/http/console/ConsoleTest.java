@@ -101,10 +101,12 @@ class ConsoleTest {
         return Base64.getEncoder().encodeToString(bytes.toArray());
     }
 
-    /// A page over a slow line should be there at once.
+    /// A page over a slow line should be there at once. The charts are the largest view.
     @Test
     void drawsChartsWithFewBytesAndNoOtherMachine() throws Exception {
-        var page = open("charts");
+        var page = BROWSER.open(URI.create("about:blank"));
+        page.forgetFiles();
+        page.go(TestMembers.uri(MEMBER.server(), "/console/#/charts"));
         page.awaitText("99 % of disk writes within");
         page.await(
                 """
@@ -124,12 +126,12 @@ class ConsoleTest {
 
         var files =
                 """
-                performance.getEntriesByType('resource')
+                ['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type))
                     .map(({name, transferSize}) => ({url: new URL(name), transferSize}))
                 """;
         var inside = ".filter(({url}) => url.pathname.startsWith('/console/'))";
         var sum = ".reduce((bytes, file) => bytes + file.transferSize, 0)";
-        assertThat(page.evaluate(files + inside + sum).asInt()).isLessThan(60_000);
+        assertThat(page.evaluate(files + inside + sum).asInt()).isBetween(30_000, 50_000);
         assertThat(
                         page.evaluate(
                                 "[...new Set(%s.map(({url}) => url.host))].join()"
