@@ -5,7 +5,7 @@
 #
 #   benchmarks/console.sh [KEYS]      # 1000000 to search unless given
 #
-# Takes six minutes. Needs a JDK 25 and Chromium. Everything it starts it ends.
+# Takes about two and a half minutes. Needs a JDK 25 and Chromium. Everything it starts it ends.
 set -euo pipefail
 
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -30,7 +30,8 @@ tests=$tree/server/src/test/java/io/balsa/server/http/console
   "$tests"/{Chromium,BrowserPage,ConsoleMeasurement}.java
 
 "$tree/balsa" serve --data-dir "$data/member" --listen-addr 127.0.0.1:23792 --http-port 23791 \
-  --set cluster.bootstrap=true --log-level warn >"$data/log" 2>&1 </dev/null &
+  --set cluster.bootstrap=true --set limits.txn_operations_max=1000 \
+  --log-level warn >"$data/log" 2>&1 </dev/null &
 member=$!
 until curl -sf -o /dev/null "http://$client/ready?status"; do
   kill -0 "$member" || { cat "$data/log" >&2; exit 1; }

@@ -21,13 +21,15 @@ import java.util.stream.IntStream;
 /// What the console costs: see `benchmarks/console.sh`, which starts a member for it.
 final class ConsoleMeasurement {
     private static final int ROUNDS = 15;
-    private static final int MAX_ROUNDS = 60;
+    private static final int MAX_ROUNDS = 30;
 
     /// People look at members that have run for a while.
-    private static final int WARM_UP_ROUNDS = 50;
+    private static final int WARM_UP_ROUNDS = 25;
 
-    private static final int CPU_SECONDS = 30;
-    private static final int KEYS_AT_ONCE = 100;
+    /// An overview repeats its questions about members and their health after this time.
+    private static final int CPU_SECONDS = 15;
+
+    private static final int KEYS_AT_ONCE = 1_000;
 
     /// When the sentence on the health of the cluster was painted, in milliseconds since the page
     /// was asked for.
@@ -115,7 +117,7 @@ final class ConsoleMeasurement {
     /// Open and closed in turns, because Java uses less the longer it runs.
     private void processor(ProcessHandle process) throws Exception {
         page.go(member.resolve("/console/"));
-        pause(2 * CPU_SECONDS);
+        pause(CPU_SECONDS);
         var open = 0.0;
         var closed = 0.0;
         for (var isOpen : new boolean[] {true, false, false, true}) {
@@ -123,7 +125,7 @@ final class ConsoleMeasurement {
             if (isOpen) {
                 page.go(member.resolve("/console/"));
             }
-            pause(5); // Loading the page is not part of it.
+            pause(2); // Loading the page is not part of it.
             var used = used(process) / 2;
             open += isOpen ? used : 0;
             closed += isOpen ? 0 : used;
