@@ -1,5 +1,7 @@
 package io.balsa.server.etcd;
 
+import com.google.protobuf.CodedOutputStream;
+
 import io.balsa.kv.store.KeyChange;
 import io.balsa.server.watch.EventBatch;
 import io.balsa.server.watch.WatchEvent;
@@ -8,6 +10,8 @@ import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;
 import io.balsa.wire.etcd.WatchResponse;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -97,8 +101,19 @@ public final class WatchResponses {
         return new EncodedResponse(parts);
     }
 
+    /// Without a builder, because each response has one of its own.
     private static byte[] id(long watchId) {
-        return bytes(WatchResponse.newBuilder().setWatchId(watchId));
+        var field =
+                new byte
+                        [CodedOutputStream.computeInt64Size(
+                                WatchResponse.WATCH_ID_FIELD_NUMBER, watchId)];
+        try {
+            CodedOutputStream.newInstance(field)
+                    .writeInt64(WatchResponse.WATCH_ID_FIELD_NUMBER, watchId);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return field;
     }
 
     private byte[] header(long revision) {

@@ -6,12 +6,32 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 
 /// Writes data frames on a connection that gRPC serves.
-///
-/// @param grpc gRPC's handler of the connection
-/// @param memory of the port
-record FrameWriter(Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory memory) {
+final class FrameWriter {
     /// Where calls find that of their connection.
     static final Attributes.Key<FrameWriter> KEY = Attributes.Key.create("balsa.frames");
+
+    private final Channel channel;
+    private final GrpcHttp2ConnectionHandler grpc;
+    private final PortMemory memory;
+
+    /// Only used on the event loop.
+    private boolean isFlushDue;
+
+    /// @param grpc gRPC's handler of the connection
+    /// @param memory of the port
+    FrameWriter(Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory memory) {
+        this.channel = channel;
+        this.grpc = grpc;
+        this.memory = memory;
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    PortMemory memory() {
+        return memory;
+    }
 
     /// The stream of the call that begins now. Call it where gRPC calls the service.
     int lastStream() {
@@ -35,7 +55,19 @@ record FrameWriter(Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory 
                                     .writeData(
                                             context, stream, data, 0, false, context.newPromise());
                     sent.addListener(_ -> onEnd.run());
-                    channel.flush();
+                    flushSoon();
                 });
+    }
+
+    /// After the writes that wait already, so that all streams of a client share one system call.
+    private void flushSoon() {
+        if (!isFlushDue) {
+            isFlushDue = true;
+            channel.eventLoop()
+                    .execute(() -> {
+                        isFlushDue = false;
+                        channel.flush();
+                    });
+        }
     }
 }

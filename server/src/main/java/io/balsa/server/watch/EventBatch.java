@@ -90,13 +90,12 @@ public final class EventBatch {
         }
 
         List<byte[]> encoded() {
-            if (encoded == null) {
+            if (encoded == null && events.size() == 1) {
+                encoded = List.of(events.getFirst().encoded(previous));
+            } else if (encoded == null) {
                 var parts = events.stream().map(event -> event.encoded(previous)).toList();
                 var bytes = parts.stream().mapToLong(part -> part.length).sum();
-                encoded =
-                        parts.size() == 1 || bytes > JOINED_BYTES_MAX
-                                ? parts
-                                : List.of(join(parts, (int) bytes));
+                encoded = bytes > JOINED_BYTES_MAX ? parts : List.of(join(parts, (int) bytes));
             }
             return encoded;
         }
