@@ -304,11 +304,14 @@ public final class ReplicatedStore {
         var isRepeatable = command instanceof RenewLeases;
         var kind =
                 isRepeatable ? RetryingRequest.Kind.DEDUPLICATED_WRITE : RetryingRequest.Kind.WRITE;
+        var refusal = new EarlyRefusal(this, command);
         return AuditLog.follow(
                 isRepeatable ? Level.DEBUG : Level.INFO,
                 options.caller,
                 command,
-                ifPermitted(command, permitted -> propose(CommandFormat.encode(permitted), kind)));
+                ifPermitted(
+                        command,
+                        named -> refusal.orElse(() -> propose(CommandFormat.encode(named), kind))));
     }
 
     private CompletableFuture<StoreAnswer> propose(ByteBuffer bytes, RetryingRequest.Kind kind) {
@@ -485,7 +488,7 @@ public final class ReplicatedStore {
         return CompletableFuture.completedFuture(answer(new Rejected(0, problem)));
     }
 
-    private StoreAnswer answer(KvResult result) {
+    StoreAnswer answer(KvResult result) {
         return new StoreAnswer(new EntryId(node.state().term(), 0), result);
     }
 }

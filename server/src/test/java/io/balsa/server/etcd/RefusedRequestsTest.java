@@ -2,11 +2,13 @@ package io.balsa.server.etcd;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
 
 import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
@@ -24,8 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.Collections;
 import java.util.List;
 
-/// Requests that are wrong whatever the store holds, and reads, are refused before the log. Whether
-/// the lease or the revision of a write exists is only known when it is applied, as in etcd.
+/// Bad requests are refused before the log. Only what a put, a transaction or a revocation finds in
+/// the store is not known until it is applied, as in etcd.
 class RefusedRequestsTest {
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
     private static final RequestOp PUT_OPERATION =
@@ -40,11 +42,16 @@ class RefusedRequestsTest {
         var kv = KVGrpc.newBlockingStub(channel);
         var forEver = LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build();
         var leases = LeaseGrpc.newBlockingStub(channel);
+        var taken = LeaseGrantRequest.newBuilder().setID(7).setTTL(3_600).build();
+        assertThat(leases.leaseGrant(taken).getID()).isEqualTo(7);
+        var future = CompactionRequest.newBuilder().setRevision(1_000).build();
 
         // Again if the member has written an entry of its own, as it does soon after its start.
         TestMembers.await(() -> {
             var before = server.state().lastEntry();
             assertRefused("too large lease TTL", () -> leases.leaseGrant(forEver));
+            assertRefused("lease already exists", () -> leases.leaseGrant(taken));
+            assertRefused("mvcc: required revision is a future revision", () -> kv.compact(future));
             sendBadTransactions(kv);
             sendBadOperations(kv);
             return server.state().lastEntry().equals(before);
