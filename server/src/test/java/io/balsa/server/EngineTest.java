@@ -1,10 +1,12 @@
 package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.LogTrust;
+import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.PutRequest;
@@ -83,5 +85,30 @@ class EngineTest {
         var zero = ByteString.copyFrom(new byte[1]);
         var all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).setSerializable(true);
         return keys(server).range(all.build()).toBuilder().clearHeader().build();
+    }
+
+    @Test
+    void refusesADeletionThatWouldNotFitIntoTheHeap() throws Exception {
+        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        settings.put("storage.engine", "rocksdb");
+        settings.put("history.heap_percent", "1");
+        var server = members.start(settings);
+        TestMembers.awaitLeader(server);
+        var keys = keys(server);
+        var value = ByteString.copyFrom(new byte[1 << 19]);
+        for (var i = Runtime.getRuntime().maxMemory() / 100 / value.size(); i >= 0; i--) {
+            keys.put(
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("a" + i))
+                            .setValue(value)
+                            .build());
+        }
+        var range = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
+        var all = range.setRangeEnd(ByteString.copyFromUtf8("b")).build();
+        var one = range.setRangeEnd(ByteString.copyFromUtf8("a1")).build();
+
+        assertThatThrownBy(() -> keys.deleteRange(all))
+                .hasMessageContaining("delete smaller ranges");
+        assertThat(keys.deleteRange(one).getDeleted()).isEqualTo(1);
     }
 }

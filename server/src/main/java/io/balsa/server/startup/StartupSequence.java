@@ -101,13 +101,7 @@ public final class StartupSequence {
         // Closes after the client port, so no client waits for a request that is not repeated.
         var clock = clock();
         var deadlines = deadlines(clock);
-        var strict =
-                new ReplicatedStore(
-                        new Replica(node, replica),
-                        new RequestValidation(config.limits().requests()),
-                        metrics.storeListener(),
-                        deadlines,
-                        deletionLimit());
+        var strict = replicated(new Replica(node, replica), metrics, deadlines);
         var plain = config.raft().options().hasLease() ? strict.withLeaseReads() : strict;
         var store = tracing == null ? plain : plain.following(tracing.writes());
         metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
@@ -161,10 +155,15 @@ public final class StartupSequence {
         return new RequestDeadlines(clock, patience);
     }
 
-    private DeletionLimit deletionLimit() {
-        return config.storage().engine() == Engine.MEMORY
-                ? DeletionLimit.NONE
-                : new DeletionLimit(config.history().bytes());
+    private ReplicatedStore replicated(
+            Replica replica, ServerMetrics metrics, RequestDeadlines deadlines) {
+        var deletions =
+                config.storage().engine() == Engine.MEMORY
+                        ? DeletionLimit.NONE
+                        : new DeletionLimit(config.history().bytes());
+        var validation = new RequestValidation(config.limits().requests());
+        return new ReplicatedStore(
+                replica, validation, metrics.storeListener(), deadlines, deletions);
     }
 
     private Leases.Limits leaseLimits() {
