@@ -3,7 +3,8 @@ package io.balsa.raft.node;
 import java.time.Duration;
 
 /// When a member takes a snapshot by itself: as soon as one of these is reached since the last
-/// snapshot, if anything was applied. [Trigger#snapshot] takes one at any time.
+/// snapshot, if anything was applied. [Trigger#snapshot] takes one at any time. A large state
+/// without a delta [waits longer][#isWorthWhole].
 ///
 /// Entries that were applied before a restart count. The time starts again.
 ///
@@ -18,6 +19,10 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
     /// Replaying this much after a restart takes about a second.
     public static final SnapshotPolicy DEFAULT =
             new SnapshotPolicy(100_000, 256L << 20, Long.MAX_VALUE);
+
+    private static final long LARGE_BYTES = 256L << 20;
+    private static final long EXPANSION_FACTOR = 4;
+    private static final long DELAY_FACTOR_MAX = 10;
 
     public SnapshotPolicy {
         if (entriesMax <= 0 || bytesMax <= 0 || periodNanos <= 0) {
@@ -42,5 +47,16 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
 
     public boolean isReached(long entries, long bytes) {
         return entries >= entriesMax || bytes >= bytesMax;
+    }
+
+    /// Is it time for a snapshot of the whole state, if the last one has `wholeBytes`?
+    ///
+    /// One of more than 256 MiB waits until the log is a quarter as large (Raft thesis §5.1.2), but
+    /// at most ten times as long as others. Otherwise a large state would be written without a
+    /// break.
+    public boolean isWorthWhole(long entries, long bytes, long wholeBytes) {
+        return wholeBytes <= LARGE_BYTES
+                || bytes >= wholeBytes / EXPANSION_FACTOR
+                || isReached(entries / DELAY_FACTOR_MAX, bytes / DELAY_FACTOR_MAX);
     }
 }

@@ -1,5 +1,7 @@
 package io.balsa.raft.node.snapshot;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.PersistedState;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// The snapshot lane. It writes a frozen state to disk while further commands are applied, one
 /// snapshot at a time.
@@ -120,8 +123,13 @@ public final class SnapshotBuilder {
             answer(takeAsked(), covered);
             return;
         }
-        countAnew();
         var delta = newest == null || hasNoViews ? null : machine.delta();
+        if (delta == null
+                && !isAsked
+                && !policy.isWorthWhole(entries, bytes, store.chain().baseBytes())) {
+            return;
+        }
+        countAnew();
         var view = delta != null || hasNoViews ? delta : machine.view();
         if (view == null) {
             hasNoViews = true;
@@ -149,10 +157,11 @@ public final class SnapshotBuilder {
     // ---- On the snapshot lane ----
 
     /// One run of the lane. Returns the time of the next one.
-    public long run(long now) {
+    public long run(LongSupplier clock) {
+        var now = clock.getAsLong();
         var frozen = next.getAndSet(null);
         if (frozen != null) {
-            build(frozen);
+            build(frozen, () -> clock.getAsLong() - now);
             dueAt = Long.MAX_VALUE;
         }
         if (policy.periodNanos() == Long.MAX_VALUE) {
@@ -173,7 +182,7 @@ public final class SnapshotBuilder {
         return isTime || !asked.isEmpty();
     }
 
-    private void build(Frozen frozen) {
+    private void build(Frozen frozen, LongSupplier nanosTaken) {
         var metadata = frozen.metadata();
         try (var view = frozen.view();
                 var draft = frozen.isDelta ? store.extend(metadata) : store.begin(metadata)) {
@@ -182,7 +191,11 @@ public final class SnapshotBuilder {
             out.checkNotStopping();
             draft.finish();
             view.onStored();
-            LOG.info("took a snapshot up to entry {}: {}", metadata.last(), store.chain());
+            LOG.info(
+                    "took a snapshot up to entry {} in {} ms: {}",
+                    metadata.last(),
+                    NANOSECONDS.toMillis(nanosTaken.getAsLong()),
+                    store.chain());
             report.accept(new Event.SnapshotSaved(metadata));
             answer(frozen.callers(), metadata.last());
         } catch (IOException | RuntimeException e) {

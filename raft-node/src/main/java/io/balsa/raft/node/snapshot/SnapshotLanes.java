@@ -76,7 +76,7 @@ public final class SnapshotLanes {
     }
 
     private void run() {
-        var next = builder.run(runtime.now());
+        var next = builder.run(runtime::now);
         lane.wakeAt(merge == null ? next : Math.min(next, merge.run()));
         if (builder.isWanted()) {
             consider.run();
