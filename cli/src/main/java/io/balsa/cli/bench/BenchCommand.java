@@ -65,6 +65,11 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Rounds of --interleave (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
+    @Option(
+            names = "--warmup-rounds",
+            description = "Rounds before those, which do not count: this program is slow at first.")
+    private int warmUpRounds;
+
     @Override
     public Integer call() throws InterruptedException {
         return interleave.isEmpty() ? one() : compare(Target.parseAll(interleave));
@@ -93,11 +98,11 @@ public final class BenchCommand implements Callable<Integer> {
         var all = new ArrayList<List<BenchResult>>();
         var endpointsMax = targets.stream().mapToInt(t -> t.endpoints().size()).max().orElse(1);
         var plan = plan(endpointsMax);
-        for (var round = 0; round < rounds; round++) {
+        for (var round = 0; round < Math.max(0, warmUpRounds) + rounds; round++) {
             all.add(round(targets, plan, round));
         }
         var names = targets.stream().map(Target::name).toList();
-        var comparison = new Comparison(names, all);
+        var comparison = new Comparison(names, all.subList(all.size() - rounds, all.size()));
         if (json) {
             var text = plan.json();
             text.setAll(comparison.json());

@@ -28,6 +28,7 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
                         "p99 ms",
                         "failed",
                         "per second, ratio",
+                        "p50, ratio",
                         "p99, ratio");
         for (var i = 0; i < targets.size(); i++) {
             table.row(
@@ -37,6 +38,7 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
                     number("%.2f", median(i, result -> result.millis(99))),
                     number("%,.0f", sum(i, BenchResult::failed)),
                     ratioText(i, BenchResult::perSecond),
+                    ratioText(i, result -> result.millis(50)),
                     ratioText(i, result -> result.millis(99)));
         }
         return table.text();
@@ -53,6 +55,7 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
             if (i > 0) {
                 var over = "ratio_of_" + targets.getFirst();
                 target.put(over + "_throughput", middle(ratios(i, BenchResult::perSecond)));
+                target.put(over + "_p50", middle(ratios(i, result -> result.millis(50))));
                 target.put(over + "_p99", middle(ratios(i, result -> result.millis(99))));
             }
         }
