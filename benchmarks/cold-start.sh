@@ -39,22 +39,15 @@ start() {
   esac
 }
 
-# The processor time of all members so far, in milliseconds.
-cpu_millis() {
-  local stat=()
-  for pid in "${members[@]}"; do stat+=("/proc/$pid/stat"); done
-  awk -v hertz="$(getconf CLK_TCK)" '{sum += $14 + $15} END {printf "%d", sum * 1000 / hertz}' "${stat[@]}"
-}
-
 # Reads a line a second from the load generator, and prints one a span: its number, puts per second, and
 # processor µs per put. The line "first" has the processor time of the first puts, in milliseconds.
 by_span() {
   local second rate now last start before all=0 puts=0 lines=0 number=1
-  start=$(cpu_millis) before=$start last=$start
+  start=$(cpu_millis "${members[@]}") before=$start last=$start
   while read -r _ second _ rate _; do
     rate=${rate//,/}
     rate=${rate%/s}
-    now=$(cpu_millis)
+    now=$(cpu_millis "${members[@]}")
     if [ "$all" -lt "$first" ] && [ $((all + rate)) -ge "$first" ]; then
       echo "first $((last - start + (now - last) * (first - all) / rate)) 0"
     fi
@@ -72,7 +65,7 @@ measure() {
   local began=${EPOCHREALTIME/[.,]/}
   start "$2"
   await_group "$(endpoints "$port")"
-  echo "$1 ${2%%=*} 0 $(((${EPOCHREALTIME/[.,]/} - began) / 1000)) $(cpu_millis)"
+  echo "$1 ${2%%=*} 0 $(((${EPOCHREALTIME/[.,]/} - began) / 1000)) $(cpu_millis "${members[@]}")"
   "$tree/balsa" bench put --clients "${CLIENTS:-64}" --warmup 0s --duration "$((spans * span + 1))s" \
     --progress --endpoints "$(endpoints "$port")" 2>&1 >/dev/null </dev/null |
     by_span | sed "s|^|$1 ${2%%=*} |"

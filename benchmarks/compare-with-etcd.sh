@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # Three members of Balsa and three of etcd on this machine, loaded in turns by `balsa bench`.
 #
-#   benchmarks/compare-with-etcd.sh [CLIENTS …]      # 1 16 64 256 unless given
+#   benchmarks/compare-with-etcd.sh [CLIENTS …]      # 1 64 256 unless given
 #
-# ROUNDS (3) and DURATION (4s) of each turn come from the environment, and which etcd: ETCD=etcd is the
+# ROUNDS (5) and DURATION (2s) of each turn come from the environment, and which etcd: ETCD=etcd is the
 # one on the PATH (Debian: apt install etcd-server), ETCD=etcd-current the current one, which is built
 # once with Go. Everything it starts it ends, and its data goes with it.
 set -euo pipefail
 # shellcheck source=benchmarks/groups.sh
 . "$(dirname "${BASH_SOURCE[0]}")/groups.sh"
 
-rounds=${ROUNDS:-3}
-duration=${DURATION:-4s}
+rounds=${ROUNDS:-5}
+duration=${DURATION:-2s}
 clients=("$@")
-[ $# -gt 0 ] || clients=(1 16 64 256)
+[ $# -gt 0 ] || clients=(1 64 256)
 
 "$tree/balsa" --version >/dev/null
 program=$(etcd_program "${ETCD:-etcd}")
@@ -23,17 +23,33 @@ balsa=$(endpoints 13379)
 etcd=$(endpoints 12379)
 await_group "$balsa,$etcd"
 
-# A Java server that has just started is compiled while it runs: both get the same time to warm up.
-for endpoints in "$balsa" "$etcd"; do
-  "$tree/balsa" bench put --clients 256 --duration 15s --endpoints "$endpoints" >/dev/null
-done
+# A Java server that has just started is compiled while it runs.
+"$tree/balsa" bench put --clients 256 --duration 40s --endpoints "$balsa" >/dev/null
+"$tree/balsa" bench get --clients 16 --duration 10s --endpoints "$balsa" >/dev/null
+"$tree/balsa" bench put --clients 256 --duration 5s --endpoints "$etcd" >/dev/null
+
+# compare CLIENTS LOAD …
+compare() {
+  printf '\n== %s, %s clients\n' "${*:2}" "$1"
+  "$tree/balsa" bench "${@:2}" --clients "$1" --duration "$duration" --warmup 200ms --no-fill \
+    --warmup-rounds 2 --rounds "$rounds" --interleave "balsa=$balsa,etcd=$etcd"
+}
 
 echo "$("$program" --version | head -1); $(nproc) cores; $rounds rounds of $duration each; load over all members"
 for count in "${clients[@]}"; do
-  for load in 'put' 'get --consistency linearizable' 'get --consistency serializable'; do
-    printf '\n== %s, %s clients\n' "$load" "$count"
-    # shellcheck disable=SC2086
-    "$tree/balsa" bench $load --clients "$count" --duration "$duration" --warmup 2s \
-      --rounds "$rounds" --interleave "balsa=$balsa,etcd=$etcd"
-  done
+  compare "$count" put
+  compare "$count" get --consistency linearizable
+  compare "$count" get --consistency serializable
 done
+
+printf '\n== put, 256 clients: all three members together\n'
+cost etcd "${members[*]:0:3}" put --clients 256 --endpoints "$etcd"
+cost balsa "${members[*]:3:3}" put --clients 256 --endpoints "$balsa"
+
+printf '\nBeside a busy loop on each core:\n'
+for _ in $(seq "$(nproc)"); do
+  timeout 600 sh -c 'while :; do :; done' &
+  members+=($!)
+done
+compare 1 put
+compare 64 put

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # From the start of the process of a single member to its first answered write, and where the time
-# goes: with an AOT cache of its classes (JEP 483, 514), and without.
+# goes: with the launcher's AOT cache (JEP 483, 514), and without.
 #
 #   to stand   from the start of the process until it stands for election: Java, configuration, log
 #   election   until it leads
@@ -22,7 +22,7 @@ jdk=$(find_jdk)
 java=$jdk/bin/java
 "$tree/balsa" --version >/dev/null
 read -r current <"$tree/target/app/current"
-app=$tree/target/app/$current/lib
+app=$tree/target/app/$current
 data=$(mktemp -d)
 member=
 finish() {
@@ -31,7 +31,6 @@ finish() {
 }
 trap finish EXIT
 
-always=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 port=23790
 
 micros() { printf '%s' "${EPOCHREALTIME/[.,]/}"; }
@@ -56,8 +55,8 @@ measure() {
   rm -rf "$data/member"
   local start end
   start=$(micros)
-  "$java" "${always[@]}" -XX:+UseCompactObjectHeaders "$@" -classpath "$app/*" \
-    io.balsa.cli.Main serve --data-dir "$data/member" --listen-addr 127.0.0.1:0 \
+  JAVA_HOME=$jdk BALSA_JAVA_OPTS=$* "$app/bin/balsa" \
+    serve --data-dir "$data/member" --listen-addr 127.0.0.1:0 \
     --http-port "$port" --set cluster.bootstrap=true --set logging.format=json \
     >"$data/log" 2>&1 </dev/null &
   member=$!
@@ -81,27 +80,13 @@ median() {
   sort -n | awk '{a[NR] = $1} END {print a[int((NR + 1) / 2)]}'
 }
 
-# Java itself, with nothing but the version of Balsa to print.
-bare() {
-  local start
-  start=$(micros)
-  "$java" "${always[@]}" -classpath "$app/*" io.balsa.cli.Main --version >/dev/null
-  echo $((($(micros) - start) / 1000))
-}
-
-# A cache of the classes that a start and a write need, as the launcher makes it.
-cache=$data/serve.aot
-measure -XX:AOTCacheOutput="$cache" -Xlog:disable >/dev/null
-[ -s "$cache" ] || { echo "this JDK made no AOT cache" >&2; exit 1; }
-
 for _ in $(seq "$rounds"); do
-  bare >>"$data/java"
-  measure >>"$data/without"
-  measure -XX:AOTCache="$cache" -Xlog:disable >>"$data/with"
+  measure -XX:AOTMode=off >>"$data/without"
+  measure >>"$data/with"
 done
 
 echo "$(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg), $("$java" -version 2>&1 | sed -n 2p)"
-echo "$rounds rounds, medians in ms; the cache has $(du -m "$cache" | cut -f 1) MiB; 'balsa --version' takes $(median <"$data/java")"
+echo "$rounds rounds, medians in ms"
 printf '%-14s %9s %9s %9s %9s %9s %9s   %s\n' '' 'to stand' 'election' 'ports' 'write' 'all' 'CPU' 'all, least to most'
 for way in without with; do
   printf '%-14s' "$way cache"

@@ -26,8 +26,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /// A running server, used through etcd's API.
@@ -51,6 +51,7 @@ final class RunningServer implements AutoCloseable {
                 NettyChannelBuilder.forAddress(parts[1], Integer.parseInt(parts[2]))
                         .usePlaintext()
                         .directExecutor()
+                        .disableRetry()
                         .build();
     }
 
@@ -102,18 +103,43 @@ final class RunningServer implements AutoCloseable {
     /// number of writes.
     long write(List<String> keys, int inFlight, long nanos) throws InterruptedException {
         var value = copyFromUtf8("v".repeat(100));
-        var room = new Semaphore(inFlight);
-        var stub = KVGrpc.newFutureStub(channel);
-        var end = System.nanoTime() + nanos;
-        var count = 0;
-        while (System.nanoTime() < end) {
-            room.acquire();
-            var key = copyFromUtf8(keys.get(count++ % keys.size()));
-            stub.put(PutRequest.newBuilder().setKey(key).setValue(value).build())
-                    .addListener(room::release, Runnable::run);
+        var puts =
+                keys.stream()
+                        .map(key ->
+                                PutRequest.newBuilder()
+                                        .setKey(copyFromUtf8(key))
+                                        .setValue(value)
+                                        .build())
+                        .toList();
+        var writers =
+                new Writers(
+                        KVGrpc.newFutureStub(channel),
+                        puts,
+                        System.nanoTime() + nanos,
+                        new AtomicInteger(),
+                        new CountDownLatch(inFlight));
+        for (var i = 0; i < inFlight; i++) {
+            writers.next();
         }
-        room.acquire(inFlight);
-        return count;
+        writers.running.await();
+        return writers.count.get();
+    }
+
+    /// Each answer sends the next put, so that the load takes little from the server's processors.
+    private record Writers(
+            KVGrpc.KVFutureStub stub,
+            List<PutRequest> puts,
+            long endNanos,
+            AtomicInteger count,
+            CountDownLatch running) {
+        void next() {
+            if (System.nanoTime() >= endNanos) {
+                running.countDown();
+            } else {
+                stub.put(puts.get(count.getAndIncrement() % puts.size()))
+                        .addListener(this::next, Runnable::run);
+            }
+        }
     }
 
     /// Grants leases with these ids, which last for an hour.

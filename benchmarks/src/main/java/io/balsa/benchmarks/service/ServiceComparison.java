@@ -46,8 +46,8 @@ public final class ServiceComparison {
                         .map(RunningServer::new)
                         .toList();
         var comparison = new ServiceComparison(options);
-        comparison.events("one prefix", servers, false);
         comparison.events("a prefix each", servers, true);
+        comparison.events("one prefix", servers, false);
         comparison.renewals(servers);
         comparison.lists(servers);
         comparison.idle(servers);
@@ -69,7 +69,7 @@ public final class ServiceComparison {
         var eventsOfWrite = watched.size() / written.size();
         for (var server : servers) {
             server.watch(watched, option("streams"));
-            write(server, written, eventsOfWrite, option("warmup"));
+            write(server, written, eventsOfWrite, option(isPrefixEach ? "warmup" : "seconds"));
             server.endWatches();
         }
         for (var round = 0; round < option("rounds"); round++) {

@@ -37,7 +37,11 @@ record WatchCount(boolean isCreated, int events) {
 
     private static WatchCount read(InputStream response) {
         try {
-            var fields = CodedInputStream.newInstance(response.readAllBytes());
+            // gRPC knows the length, so one array and one copy are enough.
+            var bytes = new byte[response.available()];
+            var fields =
+                    CodedInputStream.newInstance(
+                            bytes, 0, response.readNBytes(bytes, 0, bytes.length));
             var isCreated = false;
             var events = 0;
             for (var tag = fields.readTag(); tag != 0; tag = fields.readTag()) {
