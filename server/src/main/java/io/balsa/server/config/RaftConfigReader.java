@@ -50,7 +50,7 @@ final class RaftConfigReader {
                 limits(),
                 options(),
                 segmentBytes(),
-                settings.choice("raft.transport", PeerProtocol.GRPC),
+                settings.choice("raft.transport", PeerProtocol.TCP),
                 leadershipTransfer(timing),
                 settings.flag("raft.repair_data", true),
                 settings.flag("raft.check_contracts", false));
