@@ -4,7 +4,7 @@ import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.server.etcd.snapshot.SortSpace;
 import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;
@@ -57,8 +57,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
     private void writeTo(OutputStream out) throws IOException {
         try (var disks = DataCommand.Disks.open(folder);
                 var stores = disks.stores(false)) {
-            new StoppedMemberSnapshot(stores)
-                    .writeTo(out, DataDirectory.clusterOf(folder).orElseThrow());
+            StoppedMemberSnapshot.write(folder, stores, SortSpace.beside(file), out);
         }
     }
 }

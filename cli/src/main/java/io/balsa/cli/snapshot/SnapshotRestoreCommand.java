@@ -9,7 +9,6 @@ import io.balsa.server.StartException;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.etcd.snapshot.SnapshotFile;
 import io.balsa.server.startup.SnapshotRestore;
 
 import org.jspecify.annotations.Nullable;
@@ -78,11 +77,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         var command = spec.commandLine();
         try {
             var configuration = ConfigReader.read(config, options.overrides()).config();
+            var progress = new FileProgress(file);
             var revision =
                     ProgressBar.to(command.getErr())
-                            .during(
-                                    () -> ProgressBar.Step.of("restoring " + file.getFileName()),
-                                    () -> restore(configuration));
+                            .during(progress::step, () -> restore(configuration, progress));
             var out = command.getOut();
             out.printf(
                     "restored into %s, at revision %d%n",
@@ -97,10 +95,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     /// The revision at which the new cluster begins.
-    private long restore(ServerConfig configuration) throws IOException {
-        try (var snapshot = SnapshotFile.open(file)) {
-            SnapshotRestore.restore(snapshot, configuration, skippedRevisions, leaseGrace);
-            return snapshot.revision() + skippedRevisions;
+    private long restore(ServerConfig configuration, FileProgress progress) throws IOException {
+        try {
+            return SnapshotRestore.restore(
+                    file, configuration, skippedRevisions, leaseGrace, progress);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }

@@ -48,7 +48,11 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     private static void receive(CommandLineClient client, OutputStream out) {
         var download = client.admin().downloadSnapshot(client.awaitGroup(), out);
         client.ask(
-                () -> ProgressBar.Step.of("saving", download.receivedBytes(), download.bytes()),
+                () ->
+                        download.bytes() == 0
+                                ? ProgressBar.Step.of("the member sorts its pairs")
+                                : ProgressBar.Step.of(
+                                        "saving", download.receivedBytes(), download.bytes()),
                 download.end());
     }
 }

@@ -7,6 +7,7 @@ import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.etcd.snapshot.SnapshotFile;
+import io.balsa.server.etcd.snapshot.SortSpace;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,11 +32,13 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
 
     /// Checks a saved file and reads it, with the progress on `err`.
     public static SnapshotSummary read(Path file, PrintWriter err) throws IOException {
+        var progress = new FileProgress(file);
         return ProgressBar.to(err)
                 .during(
-                        () -> ProgressBar.Step.of("checking " + file.getFileName()),
+                        progress::step,
                         () -> {
-                            try (var snapshot = SnapshotFile.open(file)) {
+                            try (var snapshot =
+                                    SnapshotFile.open(file, SortSpace.beside(file), progress)) {
                                 return of(snapshot);
                             }
                         });

@@ -41,13 +41,24 @@ class DataCommandTest {
     }
 
     private Server start(String log) throws Exception {
+        return start(log, "memory");
+    }
+
+    private Server start(String log, String engine) throws Exception {
         var settings =
                 Map.of(
-                        "node.data_dir", data,
-                        "node.listen_addr", "127.0.0.1:0",
-                        "http.listen_addr", "127.0.0.1:0",
-                        "cluster.bootstrap", "true",
-                        "storage.log", log);
+                        "node.data_dir",
+                        data,
+                        "node.listen_addr",
+                        "127.0.0.1:0",
+                        "http.listen_addr",
+                        "127.0.0.1:0",
+                        "cluster.bootstrap",
+                        "true",
+                        "storage.engine",
+                        engine,
+                        "storage.log",
+                        log);
         return group.keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 
@@ -120,6 +131,16 @@ class DataCommandTest {
         assertThat(saved.out()).contains("1 key");
         assertThat(Files.readString(file, ISO_8859_1)).contains("color").contains("blue");
         assertThat(Files.getPosixFilePermissions(file)).hasToString("[OWNER_READ, OWNER_WRITE]");
+    }
+
+    @Test
+    void savesAMemberWithPairsOnDiskAndLeavesNothingElse() throws Exception {
+        start("segmented", "rocksdb").close();
+
+        var saved = CliRunner.run("data", "snapshot", data, folder.resolve("saved.db").toString());
+
+        assertThat(saved.out()).as(saved.err()).contains("1 key");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
     }
 
     @Test

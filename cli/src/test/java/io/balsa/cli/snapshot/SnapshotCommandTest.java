@@ -66,6 +66,7 @@ class SnapshotCommandTest {
             settings.put("node.data_dir", folder.resolve("" + id).toString());
             settings.put("http.listen_addr", "127.0.0.1:0");
             settings.put("cluster.name", "restored");
+            settings.put("storage.engine", id == 1 ? "rocksdb" : "memory");
             settings.put("cluster.peers", String.join(",", peers));
             all.add(settings);
         }

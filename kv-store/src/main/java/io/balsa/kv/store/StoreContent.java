@@ -3,9 +3,6 @@ package io.balsa.kv.store;
 import io.balsa.kv.store.auth.AuthState;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,27 +29,6 @@ public interface StoreContent {
     /// key has version 0.
     void changes(Consumer<KeyValue> taker) throws IOException;
 
-    /// The latest pairs, in any order.
-    default Collection<KeyValue> latest() throws IOException {
-        var latest = new ArrayList<KeyValue>();
-        pairsAt(revision(), latest::add);
-        return latest;
-    }
-
     /// Passes the pairs at a revision that can be read to `taker`, in any order.
-    default void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
-        var pairs = new HashMap<Bytes, KeyValue>();
-        pairs(pair -> pairs.put(pair.key(), pair));
-        changes(pair -> {
-            if (pair.modRevision() > revision) {
-                return;
-            }
-            if (pair.version() == 0) {
-                pairs.remove(pair.key());
-            } else {
-                pairs.put(pair.key(), pair);
-            }
-        });
-        pairs.values().forEach(taker);
-    }
+    void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException;
 }

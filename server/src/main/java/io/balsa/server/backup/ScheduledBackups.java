@@ -7,6 +7,7 @@ import io.balsa.kv.store.StoreContent;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
+import io.balsa.server.etcd.snapshot.SortSpace;
 import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.ReplicatedStore;
 
@@ -36,6 +37,7 @@ public final class ScheduledBackups {
     private final BackupFolder folder;
     private final ReplicatedStore store;
     private final long cluster;
+    private final SortSpace sorting;
     private volatile @Nullable Instant newest;
 
     // Only used by tasks of the clock.
@@ -47,11 +49,13 @@ public final class ScheduledBackups {
     /// @param keptMax how many files to keep
     public record Schedule(Path folder, Duration interval, int keptMax) {}
 
-    private ScheduledBackups(Schedule schedule, ReplicatedStore store, long cluster) {
+    private ScheduledBackups(
+            Schedule schedule, ReplicatedStore store, long cluster, SortSpace sorting) {
         this.schedule = schedule;
         this.folder = new BackupFolder(schedule.folder, store.state().member().value());
         this.store = store;
         this.cluster = cluster;
+        this.sorting = sorting;
     }
 
     /// Starts the schedule, which ends when the clock stops.
@@ -61,8 +65,9 @@ public final class ScheduledBackups {
             Schedule schedule,
             ReplicatedStore store,
             long cluster,
+            SortSpace sorting,
             ScheduledExecutorService clock) {
-        var backups = new ScheduledBackups(schedule, store, cluster);
+        var backups = new ScheduledBackups(schedule, store, cluster, sorting);
         var period = Math.min(BETWEEN_LOOKS_SECONDS, Math.max(1, schedule.interval.toSeconds()));
         var _ = clock.scheduleWithFixedDelay(() -> backups.look(clock), 1, period, SECONDS);
         return backups;
@@ -104,10 +109,9 @@ public final class ScheduledBackups {
     }
 
     private void save(StoreContent content) {
-        try {
-            var state = store.state();
-            var last = new EntryId(state.term(), state.appliedIndex());
-            var snapshot = new SnapshotWriter(content, cluster, last);
+        var state = store.state();
+        var last = new EntryId(state.term(), state.appliedIndex());
+        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
             var now = Instant.now();
             var file =
                     folder.save(

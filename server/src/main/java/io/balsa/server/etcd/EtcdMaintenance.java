@@ -8,9 +8,11 @@ import io.balsa.kv.store.auth.Authorization;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.etcd.snapshot.KvHash;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
+import io.balsa.server.etcd.snapshot.SortSpace;
 import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupRequest;
 import io.balsa.server.group.GroupVersion;
@@ -43,11 +45,11 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
@@ -81,6 +83,7 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     private final GroupAdministration group;
     private final ResponseHeaders headers;
     private final long quota;
+    private final SortSpace sorting;
 
     /// A checksum reads the whole store, so one is computed at a time.
     private final ReentrantLock hashing = new ReentrantLock();
@@ -88,20 +91,25 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     /// A snapshot keeps the state of its moment in memory, so one is sent at a time.
     private final AtomicBoolean isSendingSnapshot = new AtomicBoolean();
 
-    /// The service for `group`, which replicates `store`.
+    /// How much room this member has.
     ///
     /// @param quota the quota of this member, which is shown until the store has one
+    /// @param sorting for snapshots and checksums
+    public record Space(long quota, SortSpace sorting) {}
+
+    /// The service for `group`, which replicates `store`.
     public EtcdMaintenance(
             GroupVersion groupVersion,
             ReplicatedStore store,
             GroupAdministration group,
             ResponseHeaders headers,
-            long quota) {
+            Space space) {
         this.groupVersion = groupVersion;
         this.store = store;
         this.group = group;
         this.headers = headers;
-        this.quota = quota;
+        this.quota = space.quota();
+        this.sorting = space.sorting();
     }
 
     /// Alarms are what is the case now, and that is all but one: `NOSPACE` can be raised by hand,
@@ -259,8 +267,8 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
                 throw Status.CANCELLED.asException();
             }
             return hash(store.ask(KvStore::content, Consistency.LOCAL).join(), revision);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException failure) {
+            throw refusal(failure);
         } finally {
             hashing.unlock();
         }
@@ -277,7 +285,7 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
         }
         return HashKVResponse.newBuilder()
                 .setHeader(headers.of(store.state().term(), content.revision()))
-                .setHash(KvHash.of(content, revision))
+                .setHash(KvHash.of(content, revision, sorting))
                 .setCompactRevision(content.compactedRevision())
                 .setHashRevision(revision)
                 .build();
@@ -356,12 +364,20 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     private void send(StoreContent content, long cluster, SnapshotSender sender) {
-        try {
-            var state = store.state();
-            var last = new EntryId(state.term(), state.appliedIndex());
-            sender.send(new SnapshotWriter(content, cluster, last));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        var state = store.state();
+        var last = new EntryId(state.term(), state.appliedIndex());
+        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
+            sender.send(snapshot);
+        } catch (IOException failure) {
+            throw new CompletionException(refusal(failure));
         }
+    }
+
+    private static StatusException refusal(IOException failure) {
+        return failure instanceof DiskFullException
+                ? Status.RESOURCE_EXHAUSTED
+                        .withDescription("balsa: " + failure.getMessage())
+                        .asException()
+                : EtcdErrors.exception(failure);
     }
 }

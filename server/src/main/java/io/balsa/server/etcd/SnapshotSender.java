@@ -27,7 +27,7 @@ final class SnapshotSender extends OutputStream {
 
     private final ServerCallStreamObserver<SnapshotResponse> client;
     private final ResponseHeader header;
-    private final long startNanos = System.nanoTime();
+    private long startNanos;
     private long sentBytes;
     private long leftBytes;
 
@@ -46,6 +46,7 @@ final class SnapshotSender extends OutputStream {
     /// Sends everything. Waits for the client: call it on a virtual thread.
     void send(SnapshotWriter snapshot) {
         try {
+            startNanos = System.nanoTime(); // The time for sorting is not the client's fault.
             leftBytes = snapshot.bytes();
             var parts = new BufferedOutputStream(this, PART_BYTES);
             snapshot.writeTo(parts);

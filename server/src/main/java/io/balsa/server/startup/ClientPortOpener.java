@@ -24,6 +24,7 @@ import io.balsa.server.etcd.LeaderRequirement;
 import io.balsa.server.etcd.ResponseHeaders;
 import io.balsa.server.etcd.SessionHeader;
 import io.balsa.server.group.GroupVersion;
+import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpResponse;
@@ -213,18 +214,19 @@ final class ClientPortOpener {
                                 EtcdAuth.OPEN),
                         access.guard.protect(cluster, EtcdCluster.FREE),
                         access.guard.protect(
-                                new EtcdMaintenance(
-                                        new GroupVersion(
-                                                services.store(),
-                                                peerPort.transport()::applicationVersion),
-                                        store,
-                                        services.group(),
-                                        headers,
-                                        config.limits().store().bytesMax()),
-                                EtcdMaintenance.FREE))
+                                maintenance(services, store, headers), EtcdMaintenance.FREE))
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, leader))
                 .toList();
+    }
+
+    private EtcdMaintenance maintenance(
+            MemberServices services, ReplicatedStore store, ResponseHeaders headers) {
+        var version = new GroupVersion(services.store(), peerPort.transport()::applicationVersion);
+        var space =
+                new EtcdMaintenance.Space(
+                        config.limits().store().bytesMax(), StoreOpener.sortSpace(config));
+        return new EtcdMaintenance(version, store, services.group(), headers, space);
     }
 
     private EtcdCluster.Urls urls() {

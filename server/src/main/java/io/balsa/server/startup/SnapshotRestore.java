@@ -18,11 +18,17 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.etcd.snapshot.Progress;
 import io.balsa.server.etcd.snapshot.SnapshotFile;
+import io.balsa.server.etcd.snapshot.SortSpace;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,22 +50,34 @@ public final class SnapshotRestore {
     /// @param skippedRevisions 0 keeps revisions and history. Otherwise the store continues so many
     ///   revisions later, and nothing before can be read. So clients that saw more than the
     ///   snapshot has notice it
+    /// @return the revision at which the new cluster begins
     /// @throws StartException when the configuration or the directory does not fit; the message
     ///   says what to do
     /// @throws IOException when the snapshot cannot be read, or the directory cannot be written
-    public static void restore(
-            SnapshotFile snapshot, ServerConfig config, long skippedRevisions, Duration leaseGrace)
+    public static long restore(
+            Path file,
+            ServerConfig config,
+            long skippedRevisions,
+            Duration leaseGrace,
+            Progress progress)
             throws StartException, IOException {
         var folder = config.node().dataDirectory().toAbsolutePath().normalize();
-        check(snapshot, config, folder);
-        var store = new KvStore();
-        store.restore(new Changed(snapshot, skippedRevisions, leaseGrace.toMillis()));
         var unfinished = folder.resolveSibling(folder.getFileName() + ".restoring");
-        FileDisk.deleteFolder(unfinished);
-        write(store, config, unfinished);
-        Files.deleteIfExists(folder); // It is empty.
-        Files.move(unfinished, folder, ATOMIC_MOVE);
-        FileDisk.sync(requireNonNull(folder.getParent()));
+        try (var snapshot = SnapshotFile.open(file, SortSpace.in(unfinished), progress)) {
+            check(snapshot, config, folder);
+            var content = new Changed(snapshot, skippedRevisions, leaseGrace.toMillis());
+            FileDisk.deleteFolder(unfinished);
+            try {
+                create(unfinished, content, config, progress);
+            } catch (StartException | IOException | RuntimeException failure) {
+                FileDisk.deleteFolder(unfinished);
+                throw failure;
+            }
+            Files.deleteIfExists(folder); // It is empty.
+            Files.move(unfinished, folder, ATOMIC_MOVE);
+            FileDisk.sync(requireNonNull(folder.getParent()));
+            return content.revision();
+        }
     }
 
     private static void check(SnapshotFile snapshot, ServerConfig config, Path folder)
@@ -89,17 +107,53 @@ public final class SnapshotRestore {
         }
     }
 
-    private static void write(KvStore store, ServerConfig config, Path folder) throws IOException {
+    /// The pairs pass through the member's own engine, so they need no more heap than it will.
+    private static void create(
+            Path folder, StoreContent content, ServerConfig config, Progress progress)
+            throws StartException, IOException {
+        try (var directory = DataDirectory.open(folder, ClusterId.of(config), config.node().id());
+                var parts = new OpenResources()) {
+            var store = StoreOpener.open(config, directory.folder(StoreOpener.FOLDER), parts);
+            store.restore(content);
+            write(store, config, directory, progress);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private static void write(
+            KvStore store, ServerConfig config, DataDirectory directory, Progress progress)
+            throws IOException {
         var membership = Membership.ofVoters(ClusterId.firstMembers(config));
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
-        try (var directory = DataDirectory.open(folder, ClusterId.of(config), config.node().id());
-                var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
+        try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
                 var snapshots = DiskSnapshots.open(directory.disk("snapshots"));
                 var view = store.view();
                 var draft = snapshots.begin(metadata)) {
-            view.writeTo(draft.stream());
+            var expectedBytes = store.sizeBytes() + store.historyBytes();
+            view.writeTo(new ReportedOutput(draft.stream(), expectedBytes, progress));
             draft.finish();
             log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
+        }
+    }
+
+    /// Tells about how much of the state is written.
+    private static final class ReportedOutput extends FilterOutputStream {
+        private final long expectedBytes;
+        private final Progress progress;
+        private long writtenBytes;
+
+        ReportedOutput(OutputStream out, long expectedBytes, Progress progress) {
+            super(out);
+            this.expectedBytes = Math.max(1, expectedBytes);
+            this.progress = progress;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            out.write(bytes, offset, count);
+            writtenBytes += count;
+            progress.report("restoring", Math.min(1, (double) writtenBytes / expectedBytes));
         }
     }
 
@@ -136,11 +190,12 @@ public final class SnapshotRestore {
 
         @Override
         public void pairs(Consumer<KeyValue> taker) throws IOException {
-            if (skippedRevisions == 0) {
-                content.pairs(taker);
-            } else {
-                content.latest().forEach(taker);
-            }
+            pairsAt(compactedRevision(), taker);
+        }
+
+        @Override
+        public void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
+            content.pairsAt(Math.min(revision, content.revision()), taker);
         }
 
         @Override

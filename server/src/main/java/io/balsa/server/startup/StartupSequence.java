@@ -146,7 +146,9 @@ public final class StartupSequence {
         AutomaticCompaction.start(store, config.history(), clock);
         StoreQuota.start(store, config.limits().store().bytesMax(), clock);
         if (config.backups() != null) {
-            metrics.bindBackups(ScheduledBackups.start(config.backups(), store, cluster, clock));
+            var sorting = StoreOpener.sortSpace(config);
+            metrics.bindBackups(
+                    ScheduledBackups.start(config.backups(), store, cluster, sorting, clock));
         }
     }
 

@@ -3,11 +3,19 @@ package io.balsa.server.startup;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
+import io.balsa.server.etcd.snapshot.SortSpace;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// Saves what a stopped member has: its newest snapshot, and all that its log holds after that.
 ///
@@ -16,13 +24,45 @@ import java.io.OutputStream;
 public final class StoppedMemberSnapshot {
     private static final int BYTES_AT_ONCE = 8 << 20;
 
-    private final KvStore store = new KvStore();
+    private final KvStore store;
     private EntryId last = EntryId.NONE;
 
-    /// Reads the data of a member.
+    private StoppedMemberSnapshot(KvStore store) {
+        this.store = store;
+    }
+
+    /// Writes the data of a member in the format of `balsa snapshot save`.
     ///
-    /// @throws IOException when it is damaged, or cannot be read
-    public StoppedMemberSnapshot(MemberStores stores) throws IOException {
+    /// @param data the data directory that `stores` are in
+    /// @param space for temporary files, if the member had its pairs on disk
+    /// @throws IOException when the data is damaged, or cannot be read
+    public static void write(Path data, MemberStores stores, SortSpace space, OutputStream out)
+            throws IOException {
+        var cluster = DataDirectory.clusterOf(data).orElseThrow();
+        var isOnDisk = Files.exists(data.resolve(StoreOpener.FOLDER));
+        try (var parts = new OpenResources()) {
+            var member =
+                    new StoppedMemberSnapshot(
+                            isOnDisk ? temporaryStore(space.folder(), parts) : new KvStore());
+            member.read(stores);
+            var sorting = isOnDisk ? space : SortSpace.HEAP;
+            try (var snapshot =
+                    new SnapshotWriter(member.store.content(), cluster, member.last, sorting)) {
+                snapshot.writeTo(out);
+            }
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
+        var folder = Files.createTempDirectory(parent, "balsa-pairs-");
+        Closeable deletion = () -> FileDisk.deleteFolder(folder);
+        parts.keep(deletion);
+        return StoreOpener.onDisk(folder, true, parts);
+    }
+
+    private void read(MemberStores stores) throws IOException {
         stores.verify();
         try (var newest = stores.snapshots().open()) {
             if (newest != null) {
@@ -41,14 +81,10 @@ public final class StoppedMemberSnapshot {
     private void apply(Entry entry) {
         if (entry.kind() == Entry.Kind.COMMAND) {
             var _ = store.apply(entry.id(), entry.payload());
+            while (store.freeSome()) {
+                // A running member does this between commands.
+            }
         }
         last = entry.id();
-    }
-
-    /// Writes it in the format of `balsa snapshot save`.
-    ///
-    /// @param cluster the id of the member's cluster
-    public void writeTo(OutputStream out, long cluster) throws IOException {
-        new SnapshotWriter(store.content(), cluster, last).writeTo(out);
     }
 }

@@ -33,6 +33,7 @@ final class BoltReader implements Closeable {
     private final FileChannel file;
     private final long fileBytes;
     private final Meta meta;
+    private long readBytes;
 
     /// @param root the page that lists the buckets
     private record Meta(int pageBytes, long root, long transaction) {}
@@ -91,6 +92,7 @@ final class BoltReader implements Closeable {
     /// not exist is empty.
     void forEach(String bucket, Taker taker) throws IOException {
         var name = bucket.getBytes(UTF_8);
+        readBytes = 0;
         new Walk(
                         (key, value) -> {
                             if (Arrays.equals(key, name)) {
@@ -99,6 +101,11 @@ final class BoltReader implements Closeable {
                         },
                         IS_BUCKET)
                 .tree(meta.root, 0);
+    }
+
+    /// The part of the file that the present [#forEach] has read, from 0 to 1.
+    double partRead() {
+        return Math.min(1, (double) readBytes / fileBytes);
     }
 
     private void walk(byte[] bucket, Taker taker) throws IOException {
@@ -139,6 +146,7 @@ final class BoltReader implements Closeable {
             if (bytesLeft < 0 || bytes > fileBytes - position || bytes > Integer.MAX_VALUE) {
                 throw damaged("page %d is too long".formatted(page));
             }
+            readBytes += bytes;
             page(read(position, (int) bytes), depth);
         }
 

@@ -26,7 +26,8 @@ import java.util.TreeMap;
 /// Writes a file in [BoltFormat] from front to back.
 ///
 /// Its first pages say where later ones are. So all buckets are gone through twice, first to count
-/// the pages and then to write them, and must have the same entries both times.
+/// the pages and then to write them, and must have the same entries both times. Only one page of
+/// each level of a tree is in memory.
 final class BoltWriter {
     private static final int FREE_LIST_PAGE = 2;
     private static final int ROOT_PAGE = 3;
@@ -113,33 +114,23 @@ final class BoltWriter {
 
         /// Returns the page of its root.
         long write(Bucket bucket) throws IOException {
-            List<Element> leaves = new ArrayList<>();
-            var leaf = new Page(LEAF);
+            var levels = new ArrayList<>(List.of(new Page(LEAF)));
             bucket.forEach((key, value) ->
-                    add(new Element(Bytes.owning(key), Bytes.owning(value), 0), leaf, leaves));
-            if (!leaf.elements.isEmpty() || leaves.isEmpty()) {
-                leaves.add(write(leaf));
+                    add(new Element(Bytes.owning(key), Bytes.owning(value), 0), levels, 0));
+            for (var level = 1; level < levels.size(); level++) {
+                add(write(levels.get(level - 1)), levels, level);
             }
-            var level = leaves;
-            while (level.size() > 1) {
-                level = branches(level);
-            }
-            return level.getFirst().page;
+            return write(levels.getLast()).page;
         }
 
-        private List<Element> branches(List<Element> below) throws IOException {
-            var level = new ArrayList<Element>();
-            var branch = new Page(BRANCH);
-            for (var element : below) {
-                add(element, branch, level);
+        /// @param levels the page that is being filled on each level, the leaf first
+        private void add(Element element, List<Page> levels, int level) throws IOException {
+            if (level == levels.size()) {
+                levels.add(new Page(BRANCH));
             }
-            level.add(write(branch));
-            return level;
-        }
-
-        private void add(Element element, Page page, List<Element> above) throws IOException {
+            var page = levels.get(level);
             if (!page.hasRoomFor(element)) {
-                above.add(write(page));
+                add(write(page), levels, level + 1);
             }
             page.add(element);
         }
@@ -166,8 +157,10 @@ final class BoltWriter {
             this.kind = kind;
         }
 
+        /// A branch takes two however long their keys are, or the tree would never get a root.
         boolean hasRoomFor(Element element) {
-            return elements.isEmpty() || bytes + element.bytes() <= PAGE_BYTES;
+            return elements.size() < (kind == BRANCH ? 2 : 1)
+                    || bytes + element.bytes() <= PAGE_BYTES;
         }
 
         void add(Element element) {

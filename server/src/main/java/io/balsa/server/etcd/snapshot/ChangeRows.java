@@ -7,52 +7,58 @@ import io.balsa.kv.store.StoreContent;
 import io.balsa.server.etcd.EtcdResponses;
 import io.balsa.server.etcd.snapshot.BoltWriter.Taker;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Comparator;
+import java.util.function.Consumer;
 
 /// The rows that etcd has in its bucket of changes for the same content: one for each change, in
 /// their order. Of what was compacted, only the pairs that stayed have one.
-final class ChangeRows {
+final class ChangeRows implements Closeable {
+    private static final Comparator<KeyValue> ORDER =
+            comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::place);
+
     private final StoreContent content;
     private final long last;
-    private final List<KeyValue> old;
+    private final SortedPairs old;
 
     private long revision;
     private long place;
 
-    private ChangeRows(StoreContent content, long last, List<KeyValue> old) {
+    private ChangeRows(StoreContent content, long last, SortedPairs old) {
         this.content = content;
         this.last = last;
         this.old = old;
-        old.sort(comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::place));
     }
 
     /// All rows.
-    static ChangeRows of(StoreContent content) throws IOException {
-        var old = new ArrayList<KeyValue>();
-        content.pairs(old::add);
-        return new ChangeRows(content, content.revision(), old);
+    static ChangeRows of(StoreContent content, SortSpace space) throws IOException {
+        return new ChangeRows(
+                content, content.revision(), SortedPairs.of(content::pairs, ORDER, space));
     }
 
     /// The rows that etcd hashes for a revision: of what was compacted, only the pairs that are
     /// still there at that revision. If there is no pair at all then, it hashes all.
-    static ChangeRows hashed(StoreContent content, long last) throws IOException {
-        var old = new ArrayList<KeyValue>();
+    static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
+        var old = SortedPairs.of(taker -> hashedPairs(content, last, taker), ORDER, space);
+        return new ChangeRows(content, last, old);
+    }
+
+    private static void hashedPairs(StoreContent content, long last, Consumer<KeyValue> taker)
+            throws IOException {
         var isEmpty = new boolean[] {true};
         content.pairsAt(
                 last,
                 pair -> {
                     isEmpty[0] = false;
                     if (pair.modRevision() <= content.compactedRevision()) {
-                        old.add(pair);
+                        taker.accept(pair);
                     }
                 });
         if (isEmpty[0]) {
-            content.pairs(old::add);
+            content.pairs(taker);
         }
-        return new ChangeRows(content, last, old);
     }
 
     void forEach(Taker taker) throws IOException {
@@ -82,5 +88,10 @@ final class ChangeRows {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        old.close();
     }
 }

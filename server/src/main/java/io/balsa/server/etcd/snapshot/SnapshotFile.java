@@ -20,11 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// A snapshot that `etcdctl snapshot save` or `balsa snapshot save` wrote, or the database file of
 /// a stopped member of etcd.
@@ -40,21 +42,27 @@ public final class SnapshotFile implements StoreContent, Closeable {
     private final BoltReader database;
     private final String checksum;
     private final long bytes;
+    private final SortSpace space;
+    private final Progress progress;
     private final Map<String, byte[]> meta = new HashMap<>();
     private final long compactedRevision;
     private final long revision;
 
-    private SnapshotFile(BoltReader database, String checksum, long bytes) throws IOException {
+    private SnapshotFile(
+            BoltReader database, String checksum, long bytes, SortSpace space, Progress progress)
+            throws IOException {
         this.database = database;
         this.checksum = checksum;
         this.bytes = bytes;
+        this.space = space;
+        this.progress = progress;
         database.forEach(
                 SnapshotWriter.META, (key, value) -> meta.put(new String(key, US_ASCII), value));
         var compacted = meta.get(SnapshotWriter.COMPACTED);
         var first = compacted == null ? 0 : rowKey(compacted).revision();
         this.compactedRevision = first == 0 ? NEVER : first;
         var last = new long[] {Math.max(compactedRevision, FIRST_REVISION)};
-        rows((key, _) -> last[0] = Math.max(last[0], key.revision()));
+        rows("reading", (key, _) -> last[0] = Math.max(last[0], key.revision()));
         this.revision = last[0];
     }
 
@@ -62,18 +70,26 @@ public final class SnapshotFile implements StoreContent, Closeable {
     ///
     /// @throws IOException when it is damaged or something else; the message says what
     public static SnapshotFile open(Path path) throws IOException {
+        return open(path, SortSpace.beside(path), Progress.IGNORED);
+    }
+
+    /// Like [#open(Path)].
+    ///
+    /// @param progress is told of this and of each later pass through the file
+    public static SnapshotFile open(Path path, SortSpace space, Progress progress)
+            throws IOException {
         var size = Files.size(path);
-        var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(path, size) : "";
+        var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(path, size, progress) : "";
         var database = BoltReader.open(path);
         try {
-            return new SnapshotFile(database, checksum, size);
+            return new SnapshotFile(database, checksum, size, space, progress);
         } catch (IOException | RuntimeException failure) {
             database.close();
             throw failure;
         }
     }
 
-    private static String verified(Path path, long size) throws IOException {
+    private static String verified(Path path, long size, Progress progress) throws IOException {
         var digest = Sha256.digest();
         try (var in = Files.newInputStream(path)) {
             var buffer = new byte[1 << 20];
@@ -84,6 +100,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
                 }
                 digest.update(buffer, 0, count);
                 left -= count;
+                progress.report("checking", 1 - (double) left / size);
             }
             var found = digest.digest();
             if (!Arrays.equals(found, in.readNBytes(Sha256.BYTES))) {
@@ -110,8 +127,10 @@ public final class SnapshotFile implements StoreContent, Closeable {
     }
 
     /// How many keys there are at the latest revision.
-    public int keyCount() throws IOException {
-        return latest().size();
+    public long keyCount() throws IOException {
+        var count = new long[1];
+        latest(revision, KeyValue::withoutValue, _ -> count[0]++);
+        return count[0];
     }
 
     @Override
@@ -155,27 +174,55 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// The latest one of each key, because etcd may have been stopped while it deleted older ones.
     @Override
     public void pairs(Consumer<KeyValue> taker) throws IOException {
-        var pairs = new HashMap<Bytes, KeyValue>();
-        rows((row, value) -> {
-            if (row.revision() <= compactedRevision) {
-                var pair = pair(row, value);
-                if (row.isDelete()) {
-                    pairs.remove(pair.key());
-                } else {
-                    pairs.put(pair.key(), pair);
+        pairsAt(compactedRevision, taker);
+    }
+
+    /// In the order of their keys.
+    @Override
+    public void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
+        latest(revision, pair -> pair, taker);
+    }
+
+    /// Passes the latest change of each key up to a revision to `taker`, unless it is a deletion.
+    ///
+    /// @param needed the part of a pair that `taker` needs
+    private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> taker)
+            throws IOException {
+        SortedPairs.Source changes =
+                sorting ->
+                        rows(
+                                "sorting",
+                                (row, value) -> {
+                                    if (row.revision() <= last) {
+                                        sorting.accept(needed.apply(pair(row, value)));
+                                    }
+                                });
+        try (var sorted = SortedPairs.of(changes, Comparator.comparing(KeyValue::key), space)) {
+            var previous = new KeyValue[] {KeyValue.deleted(Bytes.EMPTY, 0)};
+            var done = new long[1];
+            sorted.forEach(pair -> {
+                if (previous[0].version() != 0 && !previous[0].key().equals(pair.key())) {
+                    taker.accept(previous[0]);
                 }
+                previous[0] = pair;
+                done[0]++;
+                progress.report("reading the keys of", (double) done[0] / sorted.size());
+            });
+            if (previous[0].version() != 0) {
+                taker.accept(previous[0]);
             }
-        });
-        pairs.values().forEach(taker);
+        }
     }
 
     @Override
     public void changes(Consumer<KeyValue> taker) throws IOException {
-        rows((row, value) -> {
-            if (row.revision() > compactedRevision) {
-                taker.accept(pair(row, value));
-            }
-        });
+        rows(
+                "reading the history of",
+                (row, value) -> {
+                    if (row.revision() > compactedRevision) {
+                        taker.accept(pair(row, value));
+                    }
+                });
     }
 
     @FunctionalInterface
@@ -183,8 +230,13 @@ public final class SnapshotFile implements StoreContent, Closeable {
         void take(RowKey key, byte[] value) throws IOException;
     }
 
-    private void rows(RowTaker taker) throws IOException {
-        database.forEach(SnapshotWriter.CHANGES, (key, value) -> taker.take(rowKey(key), value));
+    private void rows(String step, RowTaker taker) throws IOException {
+        database.forEach(
+                SnapshotWriter.CHANGES,
+                (key, value) -> {
+                    taker.take(rowKey(key), value);
+                    progress.report(step, database.partRead());
+                });
     }
 
     private static RowKey rowKey(byte[] key) throws IOException {

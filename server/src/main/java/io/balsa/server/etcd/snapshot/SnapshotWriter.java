@@ -12,6 +12,7 @@ import io.balsa.server.Sha256;
 import io.balsa.server.etcd.snapshot.BoltWriter.Bucket;
 import io.balsa.server.etcd.snapshot.BoltWriter.Taker;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
 /// then its SHA-256.
 ///
 /// Members and settings of the cluster are left out. Whoever restores it names new members.
-public final class SnapshotWriter {
+public final class SnapshotWriter implements Closeable {
     /// The bucket with a row for each change.
     static final String CHANGES = "key";
 
@@ -41,14 +42,28 @@ public final class SnapshotWriter {
     private static final List<String> EMPTY =
             List.of("alarm", "cluster", "members", "members_removed");
 
+    private final ChangeRows rows;
     private final BoltWriter database;
 
+    /// Sorts the pairs and counts the pages, which takes long for a large store.
+    ///
     /// @param cluster the id of the cluster
     /// @param last the last entry of the log that `content` includes
-    public SnapshotWriter(StoreContent content, long cluster, EntryId last) throws IOException {
+    public SnapshotWriter(StoreContent content, long cluster, EntryId last, SortSpace space)
+            throws IOException {
+        this.rows = ChangeRows.of(content, space);
+        try {
+            this.database = database(content, rows, cluster, last);
+        } catch (IOException | RuntimeException failure) {
+            rows.close();
+            throw failure;
+        }
+    }
+
+    private static BoltWriter database(
+            StoreContent content, ChangeRows rows, long cluster, EntryId last) throws IOException {
         var buckets = new TreeMap<String, Bucket>();
         EMPTY.forEach(name -> buckets.put(name, _ -> {}));
-        var rows = ChangeRows.of(content);
         buckets.put(CHANGES, rows::forEach);
         var users = new UserRows(content.auth());
         buckets.put(UserRows.SETTINGS, users::settings);
@@ -61,7 +76,7 @@ public final class SnapshotWriter {
                     taker.take(bytes(CLUSTER), number(cluster));
                     meta(content.compactedRevision(), last, taker);
                 });
-        this.database = new BoltWriter(buckets);
+        return new BoltWriter(buckets);
     }
 
     /// The size of the snapshot.
@@ -113,5 +128,10 @@ public final class SnapshotWriter {
 
     static byte[] bytes(String text) {
         return text.getBytes(US_ASCII);
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
     }
 }

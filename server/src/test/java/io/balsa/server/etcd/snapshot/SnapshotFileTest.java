@@ -42,7 +42,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// `compatibility/etcdctl/snapshot.sh` lets etcd read such files.
 class SnapshotFileTest {
@@ -75,6 +77,74 @@ class SnapshotFileTest {
             assertThat(restored.history(key(key), KvStore.HISTORY_MAX, WorkLimits.DEFAULT))
                     .isEqualTo(store.history(key(key), KvStore.HISTORY_MAX, WorkLimits.DEFAULT));
         }
+    }
+
+    @Test
+    void isTheSameWhenThePairsAreSortedOnDisk() throws Exception {
+        write(300);
+        for (var i = 0; i < KEYS; i++) {
+            apply(CommandFormat.encode(new Put(key(random.nextInt(KEYS)), key(i), 0L, false)));
+        }
+        apply(new Command.Compact(store.revision()));
+        write(20);
+        var small = new SortSpace(folder, 1_000, 0);
+        var expected = Files.readAllBytes(save());
+
+        var file = save(small);
+
+        assertThat(file).hasBinaryContent(expected);
+        var content = store.content();
+        var restored = new KvStore();
+        try (var snapshot = SnapshotFile.open(file, small, Progress.IGNORED)) {
+            assertThat(snapshot.keyCount()).isEqualTo(store.extent().keys());
+            for (var at : List.of(store.compactedRevision(), store.revision())) {
+                assertThat(KvHash.of(content, at, small))
+                        .isEqualTo(KvHash.of(content, at, SortSpace.HEAP));
+                assertThat(list(taker -> snapshot.pairsAt(at, taker)))
+                        .isEqualTo(list(taker -> content.pairsAt(at, taker)));
+            }
+            restored.restore(snapshot);
+        }
+        assertThatTheSame(restored);
+    }
+
+    @Test
+    void tellsHowFarEachPassIs() throws Exception {
+        write(1_000);
+        var parts = new TreeMap<String, List<Double>>();
+        Progress progress =
+                (step, part) -> parts.computeIfAbsent(step, _ -> new ArrayList<>()).add(part);
+        try (var snapshot = SnapshotFile.open(save(), SortSpace.HEAP, progress)) {
+            assertThat(snapshot.keyCount()).isEqualTo(store.extent().keys());
+        }
+        assertThat(parts).containsKeys("checking", "reading", "sorting", "reading the keys of");
+        for (var ofStep : parts.values()) {
+            assertThat(ofStep).isSorted();
+            assertThat(ofStep.getLast()).isBetween(0.7, 1.0);
+        }
+    }
+
+    /// Each of these keys fills most of a page, so the tree has many levels.
+    @Test
+    void holdsADeepTree() throws Exception {
+        var keys = IntStream.range(0, 37).mapToObj(i -> Bytes.of("%03000d".formatted(i))).toList();
+        var buckets = new TreeMap<String, BoltWriter.Bucket>();
+        buckets.put(
+                "deep",
+                taker -> {
+                    for (var key : keys) {
+                        taker.take(key.array(), new byte[1]);
+                    }
+                });
+        var file = folder.resolve("deep");
+        try (var out = Files.newOutputStream(file)) {
+            new BoltWriter(buckets).writeTo(out);
+        }
+        var found = new ArrayList<Bytes>();
+        try (var reader = BoltReader.open(file)) {
+            reader.forEach("deep", (key, _) -> found.add(Bytes.owning(key)));
+        }
+        assertThat(found).isEqualTo(keys);
     }
 
     @Test
@@ -232,12 +302,16 @@ class SnapshotFileTest {
     }
 
     private Path save() throws IOException {
+        return save(SortSpace.HEAP);
+    }
+
+    private Path save(SortSpace space) throws IOException {
         var file = folder.resolve("snapshot");
-        var writer = new SnapshotWriter(store.content(), 17, new EntryId(3, index));
-        try (var out = Files.newOutputStream(file)) {
+        try (var writer = new SnapshotWriter(store.content(), 17, new EntryId(3, index), space);
+                var out = Files.newOutputStream(file)) {
             writer.writeTo(out);
+            assertThat(file).hasSize(writer.bytes());
         }
-        assertThat(file).hasSize(writer.bytes());
         return file;
     }
 }

@@ -1,0 +1,28 @@
+package io.balsa.cli.snapshot;
+
+import io.balsa.cli.terminal.ProgressBar;
+import io.balsa.server.etcd.snapshot.Progress;
+
+import java.nio.file.Path;
+import java.util.OptionalDouble;
+
+/// Keeps how far the work on a file is, for the thread that shows it.
+final class FileProgress implements Progress {
+    private final Path file;
+    private volatile String step = "opening";
+    private volatile double part;
+
+    FileProgress(Path file) {
+        this.file = file;
+    }
+
+    @Override
+    public void report(String step, double part) {
+        this.step = step;
+        this.part = part;
+    }
+
+    ProgressBar.Step step() {
+        return new ProgressBar.Step(step + " " + file.getFileName(), OptionalDouble.of(part));
+    }
+}
