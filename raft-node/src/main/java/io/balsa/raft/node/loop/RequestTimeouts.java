@@ -13,10 +13,14 @@ import java.util.PriorityQueue;
 final class RequestTimeouts {
     private static final int SWEEP_MIN = 1_024;
 
+    /// An answered command keeps its bytes in memory until it is removed.
+    private static final long SWEEP_BYTES = 4 << 20;
+
     private final PriorityQueue<PendingRequest> requests =
             new PriorityQueue<>(Comparator.comparingLong(PendingRequest::expiry));
     private final CallerReplies replies;
     private int sweepAt = SWEEP_MIN;
+    private long bytesSinceSweep;
 
     RequestTimeouts(CallerReplies replies) {
         this.replies = replies;
@@ -26,11 +30,15 @@ final class RequestTimeouts {
         if (request.expiry() == Long.MAX_VALUE) {
             return;
         }
-        if (requests.size() >= sweepAt) {
+        if (requests.size() >= sweepAt || bytesSinceSweep >= SWEEP_BYTES) {
+            bytesSinceSweep = 0;
             requests.removeIf(PendingRequest::isAnswered);
             sweepAt = Math.max(SWEEP_MIN, 2 * requests.size());
         }
         requests.add(request);
+        if (request instanceof PendingRequest.Command<?> command) {
+            bytesSinceSweep += command.bytes();
+        }
     }
 
     /// Fails all requests that have expired at `now`.
