@@ -2,6 +2,7 @@ package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
@@ -14,9 +15,11 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,6 +43,10 @@ final class SnapshotSender {
 
     /// The members that wait for their turn, with the term of the leader that sends.
     private final Map<MemberId, Long> waiting = new LinkedHashMap<>();
+
+    /// The members whose deltas are damaged here. The whole snapshot may be sound all the same: it
+    /// does not need deltas that were merged.
+    private final Set<MemberId> withDamagedDeltas = new HashSet<>();
 
     private final RateLimiter rateLimiter;
     private volatile Map<MemberId, SnapshotTransfer> progress = Map.of();
@@ -105,6 +112,7 @@ final class SnapshotSender {
             }
             case COMPLETE -> {
                 LOG.info("member {} has the snapshot {}", from, ack.id());
+                withDamagedDeltas.remove(from);
                 end(transfer);
             }
             case REFUSED -> fail(transfer, "it has no space for it, or accepts no snapshots");
@@ -114,6 +122,9 @@ final class SnapshotSender {
     /// Sends only the deltas that the receiver lacks instead, if there are such, and they are
     /// smaller than the rest of the whole.
     private boolean sendDeltas(OutgoingSnapshot whole, SnapshotAck ack) {
+        if (withDamagedDeltas.contains(whole.to())) {
+            return false;
+        }
         try {
             var deltas = store.openAfter(ack.newestIndex());
             if (deltas == null) {
@@ -198,6 +209,9 @@ final class SnapshotSender {
                 link.send(transfer.to(), chunk);
             }
         } catch (IOException e) {
+            if (e instanceof CorruptSnapshotException && transfer.id().isDelta()) {
+                withDamagedDeltas.add(transfer.to());
+            }
             fail(transfer, e.getMessage() == null ? e.toString() : e.getMessage());
         }
     }

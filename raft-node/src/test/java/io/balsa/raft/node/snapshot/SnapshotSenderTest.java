@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -171,6 +172,37 @@ class SnapshotSenderTest {
         sender.acknowledge(TWO, new SnapshotAck(TERM - 1, id, 4_000, Outcome.RECEIVED, 0));
 
         assertThat(sender.positions(TWO)).isEmpty();
+    }
+
+    @Test
+    void sendsTheWholeWhenAMergedDeltaIsDamaged(@TempDir Path folder) throws IOException {
+        try (var store = DiskSnapshots.open(FileDisk.open(folder))) {
+            var sender = new LoneSender(LIMITS, store);
+            var last = new EntryId(2, 15);
+            var membership = requireNonNull(store.newest()).membership();
+            try (var delta = store.extend(new SnapshotMetadata(last, membership))) {
+                delta.stream().write(new byte[500]);
+                delta.finish();
+            }
+            sender.takeSnapshot(last);
+            var file = folder.resolve("%019d-%019d.delta".formatted(last.index(), last.term()));
+            var bytes = Files.readAllBytes(file);
+            bytes[bytes.length - 250] ^= 1;
+            Files.write(file, bytes);
+            var first = new SnapshotAck(TERM, sender.newest(), 0, Outcome.RECEIVED, 9);
+            sender.begin(TWO);
+            sender.run();
+            sender.acknowledge(TWO, first);
+            var deltas = sender.sentTo(TWO).getFirst().id();
+            sender.acknowledge(TWO, new SnapshotAck(TERM, deltas, 0, Outcome.RECEIVED, 9));
+            assertThat(sender.reports()).containsExactly(new Event.SnapshotFailed(TWO));
+
+            sender.begin(TWO);
+            sender.run();
+            sender.acknowledge(TWO, first);
+
+            assertThat(sender.sentTo(TWO).getFirst().id()).isEqualTo(sender.newest());
+        }
     }
 
     @Test
