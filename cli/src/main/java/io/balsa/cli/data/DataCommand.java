@@ -13,9 +13,11 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentReport;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.logging.TerminalSafeText;
 import io.balsa.server.startup.LogFolders;
@@ -58,6 +60,15 @@ public final class DataCommand {
             return MemberStores.open(logs.files(kind()), snapshots, isRepairing);
         }
 
+        /// RocksDB reads its files itself, so of such a member only the snapshots count.
+        MemberStores stores(boolean isRepairing, ReadProgress read) throws IOException {
+            var log = logs.files(kind());
+            if (log instanceof SegmentFiles(var disk, var segmentBytes)) {
+                log = new SegmentFiles(read.counting(disk), segmentBytes);
+            }
+            return MemberStores.open(log, read.counting(snapshots), isRepairing);
+        }
+
         LogKind kind() throws IOException {
             return logs.present(LogKind.SEGMENTED);
         }
@@ -82,11 +93,14 @@ public final class DataCommand {
                         case ROCKSDB -> "the log is in RocksDB\n";
                     });
             out.flush();
+            out.print(snapshots(disks));
+            out.flush();
+            var read = new ReadProgress();
             var verdict =
                     progress()
                             .during(
-                                    () -> ProgressBar.Step.of("reading log and snapshot"),
-                                    () -> verdict(disks));
+                                    () -> read.step("reading log and snapshot"),
+                                    () -> verdict(disks, read));
             if (verdict.damage == null) {
                 out.println(verdict.snapshot);
                 out.println(
@@ -127,6 +141,26 @@ public final class DataCommand {
                         });
     }
 
+    /// Whatever is the matter with the log.
+    private String snapshots(Disks disks) throws IOException {
+        var read = new ReadProgress();
+        var disk = read.counting(disks.snapshots);
+        var reports =
+                progress()
+                        .during(
+                                () -> read.step("checking snapshots"),
+                                () -> SnapshotReport.of(disk));
+        var text = new StringBuilder();
+        for (var report : reports) {
+            if (report.damage().isEmpty()) {
+                text.append("sound: ").append(report.file()).append('\n');
+            }
+            var state = report.isNeeded() ? "damaged: " : "damaged, but not needed any more: ";
+            report.damage().forEach(place -> text.append(state).append(place).append('\n'));
+        }
+        return text.toString();
+    }
+
     private static String[] columns(SegmentReport file) {
         return new String[] {
             file.file(),
@@ -146,8 +180,8 @@ public final class DataCommand {
         }
     }
 
-    private static Verdict verdict(Disks disks) throws IOException {
-        try (var stores = disks.stores(false)) {
+    private static Verdict verdict(Disks disks, ReadProgress read) throws IOException {
+        try (var stores = disks.stores(false, read)) {
             stores.verify();
             var newest = stores.snapshots().newest();
             return new Verdict(
@@ -183,7 +217,8 @@ public final class DataCommand {
     }
 
     private MemberStores open(Disks disks, String what, boolean isRepairing) throws IOException {
-        return progress().during(() -> ProgressBar.Step.of(what), () -> disks.stores(isRepairing));
+        var read = new ReadProgress();
+        return progress().during(() -> read.step(what), () -> disks.stores(isRepairing, read));
     }
 
     @Command(

@@ -6,7 +6,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.testkit.TestGroup;
@@ -20,7 +26,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 class DataCommandTest {
     @RegisterExtension final TestGroup group = new TestGroup();
@@ -63,11 +71,14 @@ class DataCommandTest {
     }
 
     private void flipABit() throws IOException {
-        var file = Path.of(data, "log", "0000000001.log").toFile();
-        try (var bytes = new RandomAccessFile(file, "rw")) {
-            bytes.seek(600);
+        flipABit(Path.of(data, "log", "0000000001.log"), 600);
+    }
+
+    private static void flipABit(Path file, long place) throws IOException {
+        try (var bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(place);
             var old = bytes.read();
-            bytes.seek(600);
+            bytes.seek(place);
             bytes.write(old ^ 1);
         }
     }
@@ -102,6 +113,57 @@ class DataCommandTest {
         var repaired = CliRunner.run("data", "verify", data);
         assertThat(repaired.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(repaired.out()).contains("sound, but not complete");
+    }
+
+    @Test
+    void namesEveryDamageOfLogAndSnapshotsAtOnce() throws IOException {
+        var files = writeSnapshots();
+        flipABit();
+        flipABit(files.get(0), 10_000);
+        flipABit(files.get(0), 150_000);
+        flipABit(files.get(1), 20);
+        Files.delete(files.get(3));
+
+        var verified = CliRunner.run("data", "verify", data);
+
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.out())
+                .contains(
+                        "damaged: 0000000001.log, offset 512: ",
+                        "damaged: " + files.get(0).getFileName() + ": block 0 ",
+                        "damaged: " + files.get(0).getFileName() + ": block 2 ",
+                        "damaged: " + files.get(1).getFileName(),
+                        "sound: " + files.get(2).getFileName(),
+                        files.get(4).getFileName() + ": the snapshot that this delta follows");
+    }
+
+    /// A base and four deltas.
+    private List<Path> writeSnapshots() throws IOException {
+        var place = Path.of(data, "snapshots");
+        var voters = Membership.ofVoters(new TreeMap<>(Map.of(MemberId.of(1), "127.0.0.1:1")));
+        var membership = new MembershipEntry(new EntryId(1, 1), voters);
+        try (var store = DiskSnapshots.open(FileDisk.open(place))) {
+            for (var index = 101; index <= 105; index++) {
+                var metadata = new SnapshotMetadata(new EntryId(1, index), membership);
+                try (var draft = index == 101 ? store.begin(metadata) : store.extend(metadata)) {
+                    draft.stream().write(new byte[200_000]);
+                    draft.finish();
+                }
+            }
+        }
+        try (var files = Files.list(place)) {
+            return files.sorted().toList();
+        }
+    }
+
+    @Test
+    void knowsWhichPartOfTheDataARepairHasRead() throws IOException {
+        var read = new ReadProgress();
+        assertThat(read.step("repairing").part()).isEmpty();
+        try (var disks = DataCommand.Disks.open(Path.of(data))) {
+            disks.stores(true, read).close();
+        }
+        assertThat(read.step("repairing").part().orElseThrow()).isGreaterThan(0.9);
     }
 
     @Test

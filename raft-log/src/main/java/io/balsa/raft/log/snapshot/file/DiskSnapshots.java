@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /// MiB of a transfer. If a transfer fills the disk, all of it is deleted, because the log needs the
 /// space.
 public final class DiskSnapshots implements SnapshotStore {
-    private static final String BASE = ".snapshot";
-    private static final String DELTA = ".delta";
+    static final String BASE = ".snapshot";
+    static final String DELTA = ".delta";
     private static final String DRAFT = "snapshot.draft";
     private static final String PARTIAL = "snapshot.partial";
 
@@ -52,7 +52,7 @@ public final class DiskSnapshots implements SnapshotStore {
     private @Nullable StoredIncomingSnapshot incoming;
 
     /// A finished file.
-    private record Finished(String name, SnapshotMetadata metadata, SnapshotId id) {
+    record Finished(String name, SnapshotMetadata metadata, SnapshotId id) {
         static Finished of(SnapshotMetadata metadata, SnapshotId id) {
             var suffix = id.isDelta() ? DELTA : BASE;
             return new Finished(DiskSnapshots.name(id.last(), suffix), metadata, id);
@@ -66,6 +66,13 @@ public final class DiskSnapshots implements SnapshotStore {
                             name, "the file holds the snapshot of %s".formatted(file.id().last()));
                 }
                 return found;
+            }
+        }
+
+        void checkFollows(@Nullable Finished before) throws CorruptSnapshotException {
+            if (before == null || !follows(before)) {
+                throw SnapshotFormat.damage(
+                        name, "the snapshot that this delta follows is missing");
             }
         }
 
@@ -99,10 +106,7 @@ public final class DiskSnapshots implements SnapshotStore {
                 continue;
             }
             var delta = Finished.read(disk, name);
-            if (newest.isEmpty() || !delta.follows(newest.getLast())) {
-                throw SnapshotFormat.damage(
-                        name, "the snapshot that this delta follows is missing");
-            }
+            delta.checkFollows(newest.isEmpty() ? null : newest.getLast());
             newest.add(delta);
         }
         if (!merged.isEmpty() && !merged.getLast().id.last().equals(newest.getFirst().id.last())) {
@@ -149,7 +153,7 @@ public final class DiskSnapshots implements SnapshotStore {
     }
 
     /// Sorted, the newest last.
-    private static List<String> finished(Disk disk, String suffix) throws IOException {
+    static List<String> finished(Disk disk, String suffix) throws IOException {
         return disk.list().stream().filter(name -> name.endsWith(suffix)).toList();
     }
 

@@ -44,7 +44,8 @@ final class SnapshotBlockReader {
                 if (sound == 0) {
                     throw SnapshotFormat.damage(
                             file.name(),
-                            "block %,d does not read back as it was written".formatted(block));
+                            "block %,d does not read back as it was written (offset %,d)"
+                                    .formatted(block, headerBytes + block * BLOCK_BYTES));
                 }
             }
             var content = content((int) (block - firstBlock));

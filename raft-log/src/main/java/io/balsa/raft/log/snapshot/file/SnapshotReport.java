@@ -1,0 +1,71 @@
+package io.balsa.raft.log.snapshot.file;
+
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots.Finished;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/// What is damaged in one file of a snapshot. A start ends at the first damage; this goes on, so
+/// that an operator sees how ill a disk is.
+///
+/// @param isNeeded false if a newer base holds all that is in it
+/// @param damage one sentence for each place; empty if the file is sound
+public record SnapshotReport(String file, boolean isNeeded, List<String> damage) {
+    /// Further damaged blocks of a file are only counted.
+    private static final int PLACES_MAX = 100;
+
+    /// Reads all finished files, the oldest first, and changes nothing.
+    public static List<SnapshotReport> of(Disk disk) throws IOException {
+        var bases = DiskSnapshots.finished(disk, DiskSnapshots.BASE);
+        var names = new TreeSet<>(bases);
+        names.addAll(DiskSnapshots.finished(disk, DiskSnapshots.DELTA));
+        var reports = new ArrayList<SnapshotReport>();
+        Finished before = null;
+        for (var name : names) {
+            var isNeeded = bases.isEmpty() || name.compareTo(bases.getLast()) >= 0;
+            var damage = new ArrayList<String>();
+            Finished file = null;
+            try {
+                file = Finished.read(disk, name);
+                damage.addAll(damagedBlocks(disk, name));
+                // After a file that cannot be opened, nobody knows whether another one is missing.
+                if (isNeeded && file.id().isDelta() && (before != null || reports.isEmpty())) {
+                    file.checkFollows(before);
+                }
+            } catch (CorruptSnapshotException found) {
+                damage.add(found.damage());
+            }
+            before = file;
+            reports.add(new SnapshotReport(name, isNeeded, List.copyOf(damage)));
+        }
+        return reports;
+    }
+
+    private static List<String> damagedBlocks(Disk disk, String name) throws IOException {
+        var damage = new ArrayList<String>();
+        var more = 0L;
+        try (var part = SnapshotPart.open(disk, name)) {
+            var block = ByteBuffer.allocate(SnapshotFormat.CONTENT_BYTES);
+            for (var position = 0L; position < part.id().bytes(); position += block.capacity()) {
+                try {
+                    part.read(position, block.clear());
+                } catch (CorruptSnapshotException found) {
+                    if (damage.size() < PLACES_MAX) {
+                        damage.add(found.damage());
+                    } else {
+                        more++;
+                    }
+                }
+            }
+        }
+        if (more > 0) {
+            damage.add("%s: %,d later blocks do not read back either.".formatted(name, more));
+        }
+        return damage;
+    }
+}
