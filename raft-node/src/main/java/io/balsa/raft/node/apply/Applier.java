@@ -17,9 +17,12 @@ import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -36,6 +39,8 @@ import java.util.function.Consumer;
 /// The apply lane. It applies committed entries to the [AppliedState], answers the callers of these
 /// commands, and runs reads when enough is applied.
 public final class Applier<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+
     /// How much is read from disk at once when catching up after a restart.
     private static final long READ_BYTES_MAX = 4 << 20;
 
@@ -314,6 +319,12 @@ public final class Applier<R> {
             state.restore(snapshot.metadata(), new Content(content));
             awaited.passOver(last.index());
             awaited.enter(last.term());
+        } catch (IOException e) {
+            var failure = new InstallFailure(e, 0, state.index());
+            if (isLate == null && failure.hasCode()) {
+                failure.addTo(LOG.atError()).log("cannot restore a snapshot: {}", e.getMessage());
+            }
+            throw e;
         }
         if (snapshots != null) {
             snapshots.countAnew();

@@ -2,9 +2,7 @@ package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotGapException;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
@@ -63,21 +61,13 @@ final class SnapshotReceiver {
     }
 
     private void tellFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
-        var line = LOG.atWarn().addKeyValue("base_index", chunk.id().after());
-        if (reason instanceof SnapshotGapException) {
-            line =
-                    line.addKeyValue("error_key", "SNAPSHOT_INSTALL_BASE_MISMATCH")
-                            .addKeyValue("snapshot_stage", "validate_base");
-        } else if (reason instanceof CorruptSnapshotException) {
-            line =
-                    line.addKeyValue("error_key", "SNAPSHOT_INSTALL_INVALID_PAYLOAD")
-                            .addKeyValue("snapshot_stage", "reject_payload");
-        }
-        line.log(
-                "cannot receive the snapshot {} of member {}: {}",
-                chunk.id(),
-                from,
-                reason.getMessage());
+        new InstallFailure(reason, chunk.id().after(), newestIndex())
+                .addTo(LOG.atWarn())
+                .log(
+                        "cannot receive the snapshot {} of member {}: {}",
+                        chunk.id(),
+                        from,
+                        reason.getMessage());
     }
 
     private void receive(MemberId from, SnapshotChunk chunk) throws IOException {
@@ -110,9 +100,12 @@ final class SnapshotReceiver {
     }
 
     private void answer(MemberId to, SnapshotChunk chunk, long received, Outcome outcome) {
+        link.send(to, new SnapshotAck(chunk.term(), chunk.id(), received, outcome, newestIndex()));
+    }
+
+    private long newestIndex() {
         var newest = store.newest();
-        var newestIndex = newest == null ? 0 : newest.last().index();
-        link.send(to, new SnapshotAck(chunk.term(), chunk.id(), received, outcome, newestIndex));
+        return newest == null ? 0 : newest.last().index();
     }
 
     /// Ends the transfer in progress. Its data stays for a later one.

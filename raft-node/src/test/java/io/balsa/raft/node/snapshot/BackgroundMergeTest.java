@@ -1,5 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
+import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_MISSING;
 import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_MISSING;
 import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_BASELINE_PATH_REQUIRED;
 import static io.balsa.raft.node.metrics.SnapshotMerge.Failure.MERGE_INJECTED_FAILURE;
@@ -13,7 +14,12 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.snapshot.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.log.snapshot.SnapshotDraft;
+import io.balsa.raft.log.snapshot.SnapshotFile;
+import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.MergePolicy;
@@ -22,6 +28,7 @@ import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +65,10 @@ class BackgroundMergeTest {
     }
 
     private BackgroundMerge merging(SnapshotMerger merger) {
+        return merging(store, merger);
+    }
+
+    private BackgroundMerge merging(SnapshotStore store, SnapshotMerger merger) {
         var observer =
                 new Observer() {
                     @Override
@@ -190,6 +201,55 @@ class BackgroundMergeTest {
         assertThat(merges)
                 .extracting(SnapshotMerge::failure)
                 .containsExactly(MERGE_BASELINE_PATH_MISSING, MERGE_BASELINE_PATH_REQUIRED, null);
+    }
+
+    @Test
+    void saysThatAStoreHasNoSnapshotAnyMore() throws IOException {
+        var merge = merging(new StoreWithoutContent(store), HALF);
+        for (var i = 0; i < 4; i++) {
+            save(100);
+        }
+        merge.run();
+        assertThat(merges)
+                .extracting(SnapshotMerge::failure)
+                .containsExactly(MERGE_BASELINE_MISSING);
+    }
+
+    /// Knows of snapshots, and finds none when it shall open one.
+    private record StoreWithoutContent(SnapshotStore store) implements SnapshotStore {
+        @Override
+        public @Nullable SnapshotFile open() {
+            return null;
+        }
+
+        @Override
+        public @Nullable SnapshotMetadata newest() {
+            return store.newest();
+        }
+
+        @Override
+        public SnapshotChain chain() {
+            return store.chain();
+        }
+
+        @Override
+        public SnapshotDraft begin(SnapshotMetadata metadata) throws IOException {
+            return store.begin(metadata);
+        }
+
+        @Override
+        public SnapshotDraft extend(SnapshotMetadata metadata) throws IOException {
+            return store.extend(metadata);
+        }
+
+        @Override
+        public IncomingSnapshot receive(SnapshotId id, SnapshotMetadata metadata)
+                throws IOException {
+            return store.receive(id, metadata);
+        }
+
+        @Override
+        public void close() {}
     }
 
     @Test

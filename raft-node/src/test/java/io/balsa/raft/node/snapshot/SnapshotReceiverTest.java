@@ -138,6 +138,14 @@ class SnapshotReceiverTest {
     }
 
     @Test
+    void refusesDeltasThatContinueASnapshotThatItLacks() {
+        var deltas = new SnapshotId(5, id.last(), id.bytes(), id.checksum());
+        receive(SnapshotChunk.of(TERM, deltas, MARK, 0, bytes(0, 3_000)));
+        assertThat(answers).containsExactly(new SnapshotAck(TERM, deltas, 0, Outcome.REFUSED, 0));
+        assertThat(reports).isEmpty();
+    }
+
+    @Test
     void doesNotListenToALeaderOfAnEarlierTerm() {
         receive(chunk(0, 1_000));
         answers.clear();

@@ -1,0 +1,63 @@
+package io.balsa.raft.node.snapshot;
+
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.SnapshotGapException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.spi.LoggingEventBuilder;
+
+import java.io.IOException;
+import java.util.Arrays;
+
+/// A snapshot could not be received or restored. Log lines say why in fields that alerts can match;
+/// docs/operate/operations.md lists them.
+///
+/// @param baseIndex the entry that the content continues; 0 if it begins with a whole state
+/// @param appliedIndex the last entry of the state that it was to continue or replace
+public record InstallFailure(IOException reason, long baseIndex, long appliedIndex) {
+    private enum Code {
+        SNAPSHOT_INSTALL_BASE_MISMATCH("validate_base"),
+        SNAPSHOT_INSTALL_INVALID_PAYLOAD("reject_payload"),
+        SNAPSHOT_INSTALL_DELTA_DECODE("decode_payload"),
+        SNAPSHOT_INSTALL_DELTA_APPLY_DECODE("apply_delta");
+
+        private final String stage;
+
+        Code(String stage) {
+            this.stage = stage;
+        }
+    }
+
+    /// Has it a code? A full disk has none, for example.
+    public boolean hasCode() {
+        return code() != null;
+    }
+
+    /// `line` with the fields of this failure.
+    public LoggingEventBuilder addTo(LoggingEventBuilder line) {
+        var code = code();
+        var placed =
+                line.addKeyValue("base_index", baseIndex)
+                        .addKeyValue("applied_index", appliedIndex);
+        return code == null
+                ? placed
+                : placed.addKeyValue("error_key", code.name())
+                        .addKeyValue("snapshot_stage", code.stage);
+    }
+
+    /// Only a state machine knows what its deltas hold, so it begins its message with the code.
+    private @Nullable Code code() {
+        if (reason instanceof SnapshotGapException) {
+            return Code.SNAPSHOT_INSTALL_BASE_MISMATCH;
+        }
+        if (reason instanceof CorruptSnapshotException
+                || reason.getCause() instanceof CorruptSnapshotException) {
+            return Code.SNAPSHOT_INSTALL_INVALID_PAYLOAD;
+        }
+        var message = String.valueOf(reason.getMessage());
+        return Arrays.stream(Code.values())
+                .filter(code -> message.startsWith(code + ":"))
+                .findFirst()
+                .orElse(null);
+    }
+}
