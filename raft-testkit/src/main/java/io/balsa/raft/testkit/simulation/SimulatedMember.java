@@ -235,6 +235,10 @@ final class SimulatedMember<R> {
         if (random.nextBoolean() && replacesDamagedLog()) {
             return;
         }
+        wipeDisk();
+    }
+
+    private void wipeDisk() {
         note("loses its disk");
         machine.disk().wipe();
         group.watch().onDiskLost(id);
@@ -266,6 +270,42 @@ final class SimulatedMember<R> {
             return true;
         } catch (IOException full) {
             return false;
+        }
+    }
+
+    /// Ends the member, damages one of its files, and starts it with the repairs of a real start.
+    /// Unless it replaces its log, it must still find everything that it had written.
+    void restartDamaged(FileDamage damage, SplittableRandom places) {
+        if (life == null || hasBadReads) {
+            return;
+        }
+        crash();
+        var disk = machine.disk();
+        disk.powerOn();
+        try {
+            var file = damage.inflict(disk, places);
+            if (file != null) {
+                note(
+                        "has %s in a %s file"
+                                .formatted(damage, file.substring(file.indexOf('.') + 1)));
+                repair();
+            }
+        } catch (DiskFullException _) {
+            wipeDisk();
+        } catch (IOException failure) {
+            throw new Violation("DamageIsRepaired", id + " cannot repair its files: " + failure);
+        }
+        start();
+    }
+
+    private void repair() throws IOException {
+        var segments = new SegmentFiles(machine.disk(), SystemUnderTest.SEGMENT_BYTES);
+        try (var stores = MemberStores.open(segments, machine.disk(), true)) {
+            var ballot = stores.log().recovery().ballot();
+            if (ballot.unproven()) {
+                note("replaces its log after random damage");
+                group.watch().onLogReplaced(id, ballot);
+            }
         }
     }
 

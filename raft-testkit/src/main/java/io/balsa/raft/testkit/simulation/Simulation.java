@@ -42,7 +42,11 @@ import java.util.SplittableRandom;
 public final class Simulation<R> {
     private static final long CHECKER_STEPS_MAX = 200_000;
 
+    /// About how often in a run a file is damaged, if the group can spare it then.
+    private static final long DAMAGES = 12;
+
     private final long seed;
+    private final boolean damagesFiles;
     private final SplittableRandom random;
     private final Scenario scenario;
     private final SimulatedTime time = new SimulatedTime();
@@ -58,6 +62,7 @@ public final class Simulation<R> {
 
     private Simulation(long seed, SystemUnderTest<R> systemUnderTest, boolean withText) {
         this.seed = seed;
+        this.damagesFiles = systemUnderTest.damagesFiles();
         var random = new SplittableRandom(seed);
         scenario = Scenario.draw(random.split());
         trace = withText ? Trace.textOf(time) : Trace.digestOf(time);
@@ -157,8 +162,12 @@ public final class Simulation<R> {
         clients.forEach(SimulatedClient::begin);
         faultInjector.begin();
         operator.begin();
+        var damage = new SplittableRandom(Long.reverse(seed));
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
+            if (damagesFiles) {
+                perhapsDamageAFile(damage);
+            }
             group.watch().stopAtViolation();
         }
         trace.note(0, () -> "the faults are over");
@@ -174,6 +183,17 @@ public final class Simulation<R> {
         checkLinearizability();
         if (livenessCheck.recoverDamagedLogs()) {
             durability.checkEveryoneHasAll();
+        }
+    }
+
+    /// @param dice its own, so that a seed draws the same scenario with and without damage
+    private void perhapsDamageAFile(SplittableRandom dice) {
+        if (dice.nextLong(scenario.faultyNanos()) < DAMAGES * scenario.timing().heartbeatNanos()) {
+            var member = group.members().get(dice.nextInt(group.members().size()));
+            var kinds = FileDamage.values();
+            if (group.canSpareDiskOf(member)) {
+                member.restartDamaged(kinds[dice.nextInt(kinds.length)], dice);
+            }
         }
     }
 

@@ -13,10 +13,12 @@ import java.util.function.Supplier;
 /// @param stores opens the log on a member's disk at each start
 /// @param machines creates an empty state machine at each start
 /// @param services creates what runs on top of the members
+/// @param damagesFiles see [#withDamagedFiles]
 public record SystemUnderTest<R>(
         Stores stores,
         Supplier<RegisterStateMachine<R>> machines,
-        SimulatedService.Factory<R> services) {
+        SimulatedService.Factory<R> services,
+        boolean damagesFiles) {
     /// Opens the stores on a disk, or creates them.
     @FunctionalInterface
     public interface Stores {
@@ -25,6 +27,14 @@ public record SystemUnderTest<R>(
     }
 
     static final int SEGMENT_BYTES = 4_096;
+
+    /// Without damage at random places.
+    public SystemUnderTest(
+            Stores stores,
+            Supplier<RegisterStateMachine<R>> machines,
+            SimulatedService.Factory<R> services) {
+        this(stores, machines, services, false);
+    }
 
     /// Balsa with its segmented log. The segments are so small that they are often full.
     public static <R> SystemUnderTest<R> of(Supplier<RegisterStateMachine<R>> machines) {
@@ -36,7 +46,13 @@ public record SystemUnderTest<R>(
 
     /// The same with a service on top of the members.
     public SystemUnderTest<R> with(SimulatedService.Factory<R> services) {
-        return new SystemUnderTest<>(stores, machines, services);
+        return new SystemUnderTest<>(stores, machines, services, damagesFiles);
+    }
+
+    /// The same on disks with bit rot and with lost and misdirected writes, beside all other
+    /// faults. Only for the segmented log of [#of].
+    public SystemUnderTest<R> withDamagedFiles() {
+        return new SystemUnderTest<>(stores, machines, services, true);
     }
 
     /// Balsa with a map of registers as the state machine.
