@@ -7,12 +7,15 @@
 #
 # The disks are files with a file system in them, which needs root on Linux and loop devices; without
 # them that part is skipped, and says so. Ends with 0 when every check passed. What it can be told by
-# variables stands at the top of scripts/cluster.sh.
+# variables stands at the top of scripts/cluster.sh. Members also follow BALSA_STORAGE_LOG and
+# BALSA_STORAGE_ENGINE.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../scripts/cluster.sh"
 
 disk_mebibytes=64
+# RocksDB has larger files, and its log keeps 128 MiB free.
+[[ ${BALSA_STORAGE_LOG:-}${BALSA_STORAGE_ENGINE:-} != *rocksdb* ]] || disk_mebibytes=384
 idle_connections=600
 files_max=300
 # Some election timeouts, on a machine that does much else.

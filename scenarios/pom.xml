@@ -18,6 +18,7 @@
     <chaos.seconds>30</chaos.seconds>
     <chaos.members>3</chaos.members>
     <chaos.seed>1</chaos.seed>
+    <chaos.storage>default</chaos.storage>
   </properties>
 
   <dependencies>
@@ -46,6 +47,12 @@
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <classifier>linux64</classifier>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -62,6 +69,7 @@
             <chaos.members>${chaos.members}</chaos.members>
             <chaos.seconds>${chaos.seconds}</chaos.seconds>
             <chaos.seed>${chaos.seed}</chaos.seed>
+            <chaos.storage>${chaos.storage}</chaos.storage>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -3,9 +3,15 @@ package io.balsa.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;
@@ -14,7 +20,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,11 +36,21 @@ class DamagedDataTest {
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
+    /// @param kind the folder of the file
+    /// @param suffix how its name ends
     @ParameterizedTest
-    @ValueSource(strings = {"log", "snapshots"})
-    void theOthersReplaceDamagedData(String kind) throws Exception {
+    @CsvSource({
+        "segmented, memory, log, .log",
+        "segmented, memory, snapshots, .snapshot",
+        "rocksdb, memory, snapshots, .delta",
+        "rocksdb, rocksdb, log-rocksdb/database, .log"
+    })
+    void theOthersReplaceDamagedData(String log, String engine, String kind, String suffix)
+            throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(DamagedDataTest::takeSnapshotsOften);
+        settings.forEach(
+                member -> member.putAll(Map.of("storage.log", log, "storage.engine", engine)));
         var servers = members.startAll(settings);
         var leader = TestMembers.leader(servers);
         put(leader, "before");
@@ -43,7 +59,11 @@ class DamagedDataTest {
                 servers.get(damaged).state().appliedIndex() > KEYS
                         && hasSnapshot(settings, damaged));
         servers.get(damaged).close();
-        flipAByte(Path.of(settings.get(damaged).get("node.data_dir"), kind), 300_000);
+        var data = Path.of(settings.get(damaged).get("node.data_dir"));
+        if (suffix.equals(".delta")) {
+            addDelta(data.resolve(kind));
+        }
+        flipAByte(data.resolve(kind), suffix, 300_000);
         put(leader, "after");
 
         var repaired = members.start(settings.get(damaged));
@@ -51,6 +71,19 @@ class DamagedDataTest {
         TestMembers.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
         TestMembers.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
+    }
+
+    /// Members write deltas only for large stores. What this one holds does not matter, because it
+    /// is to be damaged.
+    private static void addDelta(Path folder) throws IOException {
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(folder))) {
+            var base = requireNonNull(snapshots.newest());
+            var last = new EntryId(base.last().term(), base.last().index() + 1);
+            try (var draft = snapshots.extend(new SnapshotMetadata(last, base.membership()))) {
+                draft.stream().write(new byte[400_000]);
+                draft.finish();
+            }
+        }
     }
 
     /// Two of three members have other damage. The third one is sound, and has everything.
@@ -63,8 +96,8 @@ class DamagedDataTest {
         TestMembers.await(() ->
                 servers.stream().map(it -> it.state().appliedIndex()).distinct().count() == 1);
         servers.forEach(Server::close);
-        flipAByte(Path.of(settings.get(0).get("node.data_dir"), "log"), 300_000);
-        flipAByte(Path.of(settings.get(1).get("node.data_dir"), "log"), 500_000);
+        flipAByte(Path.of(settings.get(0).get("node.data_dir"), "log"), ".log", 300_000);
+        flipAByte(Path.of(settings.get(1).get("node.data_dir"), "log"), ".log", 500_000);
 
         var again = members.startAll(settings);
 
@@ -109,10 +142,11 @@ class DamagedDataTest {
     }
 
     /// In the first file that has data there.
-    private static void flipAByte(Path folder, long place) throws IOException {
+    private static void flipAByte(Path folder, String suffix, long place) throws IOException {
         try (var files = Files.list(folder)) {
             var file =
-                    files.filter(path -> path.toString().matches(".*\\.(log|snapshot)"))
+                    files.filter(path -> path.toString().endsWith(suffix))
+                            .filter(path -> path.toFile().length() > place)
                             .sorted()
                             .findFirst()
                             .orElseThrow();
@@ -132,7 +166,7 @@ class DamagedDataTest {
         TestMembers.awaitLeader(server);
         put(server, "a");
         server.close();
-        flipAByte(Path.of(settings.get("node.data_dir"), "log"), 300_000);
+        flipAByte(Path.of(settings.get("node.data_dir"), "log"), ".log", 300_000);
 
         assertThatThrownBy(() -> members.start(settings))
                 .isInstanceOf(StartException.class)

@@ -5,6 +5,7 @@ import io.balsa.scenarios.MemberProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A place for a member: a network, a small disk, and the process that uses them. A member that
@@ -12,6 +13,15 @@ import java.util.List;
 final class MemberSlot {
     private static final int CLIENT_PORT = 2379;
     private static final int FIRST_PEER_PORT = 2380;
+
+    /// Do the members differ in their engines and logs?
+    private static final boolean IS_MIXED = "mixed".equals(System.getProperty("chaos.storage"));
+
+    /// Twice the size of the log, which members here keep short, and two snapshots.
+    private static final int DISK_MEBIBYTES = 96;
+
+    /// RocksDB has larger files, and its log keeps 128 MiB free.
+    private static final int ROCKSDB_DISK_MEBIBYTES = 512;
 
     /// The log lines of a member with a full disk, while it runs and when it starts.
     private static final List<String> FULL =
@@ -41,13 +51,19 @@ final class MemberSlot {
         this.home = home;
         this.networks = networks;
         this.id = number;
-        this.disk = SmallDisk.at(Files.createDirectories(home.resolve("disk")));
+        var mebibytes = usesRocksDb() ? ROCKSDB_DISK_MEBIBYTES : DISK_MEBIBYTES;
+        this.disk = SmallDisk.at(Files.createDirectories(home.resolve("disk")), mebibytes);
         this.process = newProcess();
     }
 
     private MemberProcess newProcess() throws IOException {
         Files.writeString(home.resolve("balsa.toml"), configuration());
-        return new MemberProcess(id, CLIENT_PORT, home, networks.within(number));
+        var prefix = new ArrayList<>(networks.within(number));
+        if (usesRocksDb()) {
+            // Otherwise each killed process leaves a copy of the native code behind.
+            prefix.addAll(List.of("env", "ROCKSDB_SHAREDLIB_DIR=" + home));
+        }
+        return new MemberProcess(id, CLIENT_PORT, home, prefix);
     }
 
     private String configuration() {
@@ -84,7 +100,18 @@ final class MemberSlot {
                                 endpoint(),
                                 id == 1,
                                 !isFounder);
-        return text + peers();
+        return text + storage() + peers();
+    }
+
+    /// Mixed, four slots in a row have all four combinations.
+    private String storage() {
+        var log = IS_MIXED && number % 2 == 0 ? "rocksdb" : "segmented";
+        var engine = IS_MIXED && (number - 1) % 4 >= 2 ? "rocksdb" : "memory";
+        return "%n[storage]%nlog = '%s'%nengine = '%s'%n".formatted(log, engine);
+    }
+
+    boolean usesRocksDb() {
+        return storage().contains("rocksdb");
     }
 
     private String peers() {

@@ -123,6 +123,11 @@ final class Nemesis {
 
     private void fillDisk(int member, boolean isRestarted)
             throws IOException, InterruptedException {
+        if (cluster.slot(member).usesRocksDb()) {
+            say("  not done: with RocksDB, a member may stop when its disk is full");
+            done.merge("FullDisk not done", 1, Integer::sum);
+            return;
+        }
         full.put(member, cluster.slot(member).fillDisk());
         workload.hurry(true);
         if (isRestarted) {

@@ -9,26 +9,25 @@ import java.nio.file.Path;
 
 /// A small file system in memory that can be full.
 final class SmallDisk implements AutoCloseable {
-    /// Twice the size of the log, which members here keep short, and two snapshots.
-    private static final int MEBIBYTES = 96;
-
     private static final byte[] ZEROS = new byte[64 << 10];
 
     private final Path folder;
+    private final int mebibytes;
 
-    private SmallDisk(Path folder) {
+    private SmallDisk(Path folder, int mebibytes) {
         this.folder = folder;
+        this.mebibytes = mebibytes;
     }
 
     /// @param folder an empty folder, which becomes the root of the disk
-    static SmallDisk at(Path folder) throws IOException {
-        var disk = new SmallDisk(folder);
+    static SmallDisk at(Path folder, int mebibytes) throws IOException {
+        var disk = new SmallDisk(folder, mebibytes);
         disk.mount();
         return disk;
     }
 
     private void mount() throws IOException {
-        ShellCommand.run("mount -t tmpfs -o size=%dm balsa-chaos %s".formatted(MEBIBYTES, folder));
+        ShellCommand.run("mount -t tmpfs -o size=%dm balsa-chaos %s".formatted(mebibytes, folder));
     }
 
     /// Deletes everything on the disk. No process may use it at that time.
