@@ -160,6 +160,7 @@ final class BoltReader implements Closeable {
                     || HEADER_BYTES + count * ELEMENT_BYTES > page.capacity()) {
                 throw damaged("a page is neither a branch nor a leaf");
             }
+            var room = page.capacity();
             for (var i = 0; i < count; i++) {
                 var at = HEADER_BYTES + i * ELEMENT_BYTES;
                 if (pageKind == BRANCH) {
@@ -167,9 +168,13 @@ final class BoltReader implements Closeable {
                 } else if (page.getInt(at) == kind) {
                     var key = at + Integer.toUnsignedLong(page.getInt(at + 4));
                     var keyBytes = page.getInt(at + 8);
-                    taker.take(
-                            bytes(page, key, keyBytes),
-                            bytes(page, key + keyBytes, page.getInt(at + 12)));
+                    var name = bytes(page, key, keyBytes);
+                    var value = bytes(page, key + keyBytes, page.getInt(at + 12));
+                    if ((long) name.length + value.length > room) {
+                        throw damaged("the entries of a page overlap");
+                    }
+                    room -= name.length + value.length;
+                    taker.take(name, value);
                 }
             }
         }

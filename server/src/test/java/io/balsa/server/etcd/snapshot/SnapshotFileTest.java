@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -260,6 +261,20 @@ class SnapshotFileTest {
             }
         }
         assertThat(refused).isPositive();
+    }
+
+    /// Otherwise a small file could name the same bytes thousands of times.
+    @Test
+    void refusesEntriesThatOverlap() throws Exception {
+        var file = save();
+        var bytes = Files.readAllBytes(file);
+        var database = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
+        var numbers = ByteBuffer.wrap(database).order(ByteOrder.LITTLE_ENDIAN);
+        var firstValueSize = 3 * BoltFormat.PAGE_BYTES + BoltFormat.HEADER_BYTES + 12;
+        numbers.putInt(firstValueSize, 3_000)
+                .putInt(firstValueSize + BoltFormat.ELEMENT_BYTES, 3_000);
+        Files.write(file, database);
+        assertThatThrownBy(() -> SnapshotFile.open(file)).hasMessageContaining("overlap");
     }
 
     @Test

@@ -1,0 +1,105 @@
+package io.balsa.raft.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.LogWrite;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/// Damage before the last write is never taken for the work of a crash, and nothing but the last
+/// write is ever cut off. `-Dmutations.seconds=3600` goes on for an hour.
+class MutatedWriteAheadLogTest {
+    private static final long SECONDS = Long.getLong("mutations.seconds", 0);
+    private static final int ROUNDS = 500;
+
+    /// The large one lies in two blocks.
+    private static final List<Integer> ENTRY_BYTES = List.of(10, 700, 33_000, 0, 50, 1_500);
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    /// Where each write begins.
+    private final List<Integer> starts = new ArrayList<>();
+
+    @TempDir private Path folder;
+
+    private byte[] written() throws IOException {
+        RocksLibrary.load();
+        try (var log = new RocksLogFiles(folder.resolve("log")).open();
+                var files = Files.list(folder.resolve("log/database"))) {
+            var file =
+                    files.filter(path -> path.toString().endsWith(".log"))
+                            .sorted()
+                            .toList()
+                            .getLast();
+            var last = 0L;
+            for (var bytes : ENTRY_BYTES) {
+                starts.add((int) Files.size(file));
+                var payload = new byte[bytes];
+                random.nextBytes(payload);
+                var entry =
+                        new Entry(
+                                new EntryId(1, last + 1),
+                                Entry.Kind.COMMAND,
+                                ByteBuffer.wrap(payload));
+                log.write(new LogWrite(new Ballot(1, null), last, List.of(entry)));
+                last++;
+            }
+            return Files.readAllBytes(file);
+        }
+    }
+
+    /// Overwrites bytes either of the last write or before it; often those of a header.
+    private byte[] mutated(byte[] sound) {
+        var bytes = sound.clone();
+        var place =
+                random.nextBoolean()
+                        ? starts.get(random.nextInt(starts.size())) + random.nextInt(7)
+                        : random.nextInt(bytes.length);
+        var end = place < starts.getLast() ? starts.getLast() : bytes.length;
+        var length = Math.min(end - place, random.nextInt(1, random.nextBoolean() ? 4 : 1_200));
+        var others = new byte[length];
+        if (random.nextBoolean()) {
+            random.nextBytes(others);
+        }
+        System.arraycopy(others, 0, bytes, place, length);
+        return bytes;
+    }
+
+    @Test
+    void isRefusedOrLosesOnlyItsLastWrite() throws IOException {
+        var sound = written();
+        var withoutLast = Arrays.copyOf(sound, starts.getLast());
+        var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+        var refused = 0;
+        for (var round = 0L; round < ROUNDS || System.nanoTime() < end; round++) {
+            var bytes = mutated(sound);
+            var file = Files.write(folder.resolve("000001.log"), bytes);
+            byte[] expected;
+            try {
+                UnfinishedWrite.remove(folder);
+                expected = Arrays.equals(bytes, sound) ? sound : withoutLast;
+            } catch (CorruptLogException _) {
+                expected = bytes;
+                refused++;
+            }
+            assertThat(Files.readAllBytes(file)).as("round %d", round).isEqualTo(expected);
+            Files.delete(file);
+        }
+        assertThat(refused).isPositive();
+    }
+}
