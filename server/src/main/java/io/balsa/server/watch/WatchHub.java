@@ -27,6 +27,12 @@ public final class WatchHub implements AutoCloseable {
     /// The most requests to handle before the next changes are sent.
     private static final int REQUESTS_PER_TURN = 1_000;
 
+    /// After a turn with so many revisions, more will follow soon. They are collected for
+    /// [#COLLECT_NANOS], which is less than a write takes under such a load.
+    private static final int BUSY_REVISIONS = 16;
+
+    private static final long COLLECT_NANOS = 2_000_000;
+
     private final KeyChangeLog log;
     private final EventDispatcher dispatcher;
     private final WatchBudget budget;
@@ -134,8 +140,9 @@ public final class WatchHub implements AutoCloseable {
     private void run() {
         try {
             while (!isClosed) {
+                var before = dispatcher.revision();
                 turn();
-                rest();
+                rest(dispatcher.revision() - before >= BUSY_REVISIONS);
             }
         } catch (RuntimeException | Error broken) {
             failure.complete(broken);
@@ -162,10 +169,11 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /// Waits until there is something to do.
-    private void rest() {
-        awaitsChanges = !dispatcher.isIdle();
+    private void rest(boolean isBusy) {
+        awaitsChanges = !isBusy && !dispatcher.isIdle();
         if (requests.isEmpty() && dispatcher.isDone() && !isClosed) {
-            LockSupport.parkNanos(this, schedule.nanosToNext(System.nanoTime()));
+            LockSupport.parkNanos(
+                    this, isBusy ? COLLECT_NANOS : schedule.nanosToNext(System.nanoTime()));
         }
         awaitsChanges = false;
     }
