@@ -19,7 +19,7 @@ libraries=$tree/target/app/$current/lib/*
   "$tree"/benchmarks/src/main/java/io/balsa/benchmarks/service/{ServiceComparison,RunningServer,WatchCount}.java
 
 size=1
-start_etcd "$(etcd_program "${ETCD:-etcd}")" 24500
+start_etcd "$(etcd_program "${ETCD:-etcd}")" 24500 --enable-pprof
 start_balsa "$tree/balsa" 24502
 await_group 127.0.0.1:24500,127.0.0.1:24502
 "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx512m \

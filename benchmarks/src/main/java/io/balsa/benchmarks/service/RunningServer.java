@@ -2,6 +2,8 @@ package io.balsa.benchmarks.service;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.util.concurrent.ListenableFuture;
 
 import io.balsa.wire.etcd.KVGrpc;
@@ -21,6 +23,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,11 +32,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 
 /// A running server, used through etcd's API.
 final class RunningServer implements AutoCloseable {
     private static final double TICKS_PER_SECOND = 100; // As Linux tells them.
     private static final int USER_TICKS = 13;
+    private static final Pattern HEAP = Pattern.compile("(?:Total +\\d+ +|# HeapAlloc = )(\\d+)");
 
     private final String name;
     private final long pid;
@@ -231,14 +236,28 @@ final class RunningServer implements AutoCloseable {
         return ticks / TICKS_PER_SECOND;
     }
 
-    /// The memory that the server uses.
-    long residentBytes() throws IOException {
-        for (var line : Files.readAllLines(Path.of("/proc", "" + pid, "status"))) {
-            if (line.startsWith("VmRSS:")) {
-                return Long.parseLong(line.replaceAll("\\D", "")) << 10;
+    /// What is in the server's heap after a garbage collection. etcd needs `--enable-pprof`.
+    long heapBytes() throws IOException {
+        var program = Path.of("/proc", "" + pid, "exe").toRealPath();
+        try (var report =
+                program.endsWith("java")
+                        ? new ProcessBuilder(
+                                        program.resolveSibling("jcmd").toString(),
+                                        "" + pid,
+                                        "GC.class_histogram")
+                                .start()
+                                .getInputStream()
+                        : URI.create(
+                                        "http://%s/debug/pprof/heap?gc=1&debug=1"
+                                                .formatted(channel.authority()))
+                                .toURL()
+                                .openStream()) {
+            var total = HEAP.matcher(new String(report.readAllBytes(), UTF_8));
+            if (!total.find()) {
+                throw new IOException(name + " does not tell the size of its heap");
             }
+            return Long.parseLong(total.group(1));
         }
-        throw new IOException("no VmRSS of process " + pid);
     }
 
     @Override

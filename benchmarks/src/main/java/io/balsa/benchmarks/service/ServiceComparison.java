@@ -46,11 +46,12 @@ public final class ServiceComparison {
                         .map(RunningServer::new)
                         .toList();
         var comparison = new ServiceComparison(options);
+        comparison.idle(servers);
         comparison.events("a prefix each", servers, true);
         comparison.events("one prefix", servers, false);
         comparison.renewals(servers);
         comparison.lists(servers);
-        comparison.idle(servers);
+
         servers.forEach(RunningServer::close);
         System.exit(0);
     }
@@ -107,13 +108,12 @@ public final class ServiceComparison {
 
     private void idle(List<RunningServer> servers) throws Exception {
         for (var server : servers) {
-            var before = server.residentBytes();
+            var before = server.heapBytes();
             server.watch(keys("idle/", option("idle")), option("streams"));
             System.out.printf(
-                    "%-10s %,d idle watches: %,d bytes each%n",
-                    server.name(),
-                    option("idle"),
-                    (server.residentBytes() - before) / option("idle"));
+                    "%-10s %,d idle watches: %,d bytes of heap each%n",
+                    server.name(), option("idle"), (server.heapBytes() - before) / option("idle"));
+            server.endWatches();
         }
     }
 
