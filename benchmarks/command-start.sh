@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # How long short commands take, beside those of etcd: `balsa --version` and `etcdctl version`, which
-# ask nobody, and `get` of one key from one member.
+# ask nobody, and `get` and `put` of one key at one member.
 #
 #   benchmarks/command-start.sh [ROUNDS]      # 20 unless given
 #
@@ -28,20 +28,25 @@ finish() {
 trap finish EXIT
 
 address=127.0.0.1:23791
-"$balsa" serve --data-dir "$data/member" --listen-addr 127.0.0.1:0 --http-port "${address##*:}" \
+BALSA_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$balsa" serve \
+  --data-dir "$data/member" --listen-addr 127.0.0.1:0 --http-port "${address##*:}" \
   --set cluster.bootstrap=true >"$data/log" 2>&1 </dev/null &
 member=$!
 until "$balsa" put --endpoints "$address" key value >/dev/null 2>&1; do
   kill -0 "$member" || { cat "$data/log" >&2; exit 1; }
 done
 
-names=('balsa --version' 'etcdctl version' 'balsa get' 'etcdctl get')
+sleep 5 # The machine is not idle while the member starts.
+
+names=('balsa --version' 'etcdctl version' 'balsa get' 'etcdctl get' 'balsa put' 'etcdctl put')
 run() {
   case $1 in
     'balsa --version') "$balsa" --version ;;
     'etcdctl version') etcdctl version ;;
     'balsa get') "$balsa" get --endpoints "$address" key ;;
     'etcdctl get') etcdctl --endpoints "$address" get key ;;
+    'balsa put') "$balsa" put --endpoints "$address" key value ;;
+    'etcdctl put') etcdctl --endpoints "$address" put key value ;;
   esac >/dev/null
 }
 

@@ -18,6 +18,7 @@ import io.balsa.cli.keys.DelCommand;
 import io.balsa.cli.keys.GetCommand;
 import io.balsa.cli.keys.HistoryCommand;
 import io.balsa.cli.keys.PutCommand;
+import io.balsa.cli.keys.QuickGet;
 import io.balsa.cli.keys.RangeCommand;
 import io.balsa.cli.keys.WatchKeysCommand;
 import io.balsa.cli.lease.LeaseCommand;
@@ -143,6 +144,11 @@ public final class Main {
                                             .formatted(argument));
                     return tell(failure.remedy("Set LC_ALL=C.UTF-8."), commandLine(), given);
                 }
+            }
+            var value = QuickGet.value(given);
+            if (value != null) {
+                System.out.println(value);
+                return ExitCode.OK;
             }
             var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
             var line = commandLine(given);
