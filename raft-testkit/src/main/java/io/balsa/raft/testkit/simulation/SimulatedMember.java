@@ -252,7 +252,7 @@ final class SimulatedMember<R> {
                 && !Ballot.UNKNOWN.equals(group.watch().groupLogs().of(id).ballotOnDisk().lost());
     }
 
-    /// Returns false if there is no log, or no room for a new one.
+    /// Returns false if no log was damaged, or there is no room for a new one.
     private boolean replacesDamagedLog() {
         var disk = machine.disk();
         disk.powerOn();
@@ -265,6 +265,9 @@ final class SimulatedMember<R> {
             var segments = new SegmentFiles(disk, SystemUnderTest.SEGMENT_BYTES);
             var stores = MemberStores.open(segments, disk, true);
             stores.close();
+            if (!stores.log().recovery().ballot().unproven()) {
+                return false; // The log did not need that byte any more.
+            }
             note("replaces its damaged log");
             group.watch().onLogReplaced(id, stores.log().recovery().ballot());
             return true;
