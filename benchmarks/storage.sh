@@ -57,6 +57,13 @@ measure() {
   "$tree/balsa" bench get "${load[@]}" --clients 512 --requests 1 --warmup 0s --timeout 60s >/dev/null
   printf recovery
   restart "$1" 50000
+  until [[ $1 = etcd* ]] || grep -q 'took a snapshot' "$data"/*.log; do
+    kill -0 "${members[0]}"
+    sleep 0.2
+  done
+  sleep 2 # It deletes its log.
+  printf '\n%s\nstart' "$(grep -ho 'took a snapshot.*' "$data"/*.log || true)"
+  for _ in $(seq "${STARTS:-5}"); do restart "$1" 50000; done
   echo
   cost 'puts, just started' "${members[0]}" put "${load[@]}" --duration 10s
   cost puts "${members[0]}" put "${load[@]}" --duration "${SECONDS_EACH:-20}s"
@@ -66,8 +73,8 @@ measure() {
   ETCDCTL_API=3 etcdctl --endpoints "$client" snapshot save "$data/backup" >/dev/null 2>&1
   echo "backup $(($(millis) - from)) ms"
   rm "$data/backup"
-  printf start
-  for _ in $(seq "${STARTS:-5}"); do restart "$1" 50000; done
+  printf 'start with the history of these puts'
+  restart "$1" 50000
   echo
   end_groups
 }
