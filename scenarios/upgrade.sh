@@ -11,6 +11,8 @@ old=${1:?the launcher of the earlier version is missing}
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../scripts/cluster.sh"
 new=$balsa
+# Earlier builds have another default.
+export BALSA_RAFT_TRANSPORT=grpc
 
 main() {
   local id

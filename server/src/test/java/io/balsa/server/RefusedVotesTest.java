@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.grpc.GrpcProtocol;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.tcp.TcpProtocol;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
@@ -44,7 +44,7 @@ class RefusedVotesTest {
         var here = PeerAddress.parse("127.0.0.1:0");
         try (var transport =
                 SocketTransport.open(
-                        new GrpcProtocol(),
+                        new TcpProtocol(),
                         new Identity(cluster(), CANDIDATE),
                         here,
                         asked,
