@@ -5,6 +5,8 @@ package io.balsa.server.etcd.snapshot;
 public interface Progress {
     Progress IGNORED = (_, _) -> {};
 
+    /// The work has come so far.
+    ///
     /// @param step what is being done, such as `checking`
     /// @param part how much of this step is done, from 0 to 1
     void report(String step, double part);
