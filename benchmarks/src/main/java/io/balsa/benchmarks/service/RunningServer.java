@@ -38,6 +38,7 @@ import java.util.regex.Pattern;
 final class RunningServer implements AutoCloseable {
     private static final double TICKS_PER_SECOND = 100; // As Linux tells them.
     private static final int USER_TICKS = 13;
+    private static final int IN_PROGRESS_MAX = 500;
     private static final Pattern HEAP = Pattern.compile("(?:Total +\\d+ +|# HeapAlloc = )(\\d+)");
 
     private final String name;
@@ -153,10 +154,19 @@ final class RunningServer implements AutoCloseable {
         var grants = new ArrayList<ListenableFuture<?>>();
         for (var id = 1; id <= count; id++) {
             var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(3_600).build();
-            grants.add(stub.leaseGrant(request));
+            add(grants, stub.leaseGrant(request));
         }
         for (var grant : grants) {
             var _ = grant.get();
+        }
+    }
+
+    /// Waits for an earlier request, because etcd refuses too many at once.
+    private static void add(List<ListenableFuture<?>> requests, ListenableFuture<?> next)
+            throws Exception {
+        requests.add(next);
+        if (requests.size() > IN_PROGRESS_MAX) {
+            var _ = requests.get(requests.size() - IN_PROGRESS_MAX).get();
         }
     }
 
@@ -217,7 +227,8 @@ final class RunningServer implements AutoCloseable {
         var stub = KVGrpc.newFutureStub(channel);
         var puts = new ArrayList<ListenableFuture<?>>();
         for (var key : keys) {
-            puts.add(
+            add(
+                    puts,
                     stub.put(
                             PutRequest.newBuilder()
                                     .setKey(copyFromUtf8(key))
