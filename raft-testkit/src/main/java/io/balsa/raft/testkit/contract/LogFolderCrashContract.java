@@ -2,6 +2,8 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -175,17 +178,27 @@ public abstract class LogFolderCrashContract {
         }
     }
 
-    /// Without files that the log deletes meanwhile.
+    /// Begins anew if the log deletes a file meanwhile: those read before may still refer to it.
     private static Map<String, byte[]> read(Path place) throws IOException {
-        var contents = new TreeMap<String, byte[]>();
-        try (var files = Files.walk(place)) {
-            for (var file : files.filter(Files::isRegularFile).toList()) {
-                try {
-                    contents.put(place.relativize(file).toString(), Files.readAllBytes(file));
-                } catch (NoSuchFileException _) {
-                    // It was not needed any more.
+        while (true) {
+            try {
+                return readOnce(place);
+            } catch (NoSuchFileException deleted) {
+                if (!Files.exists(place)) {
+                    throw deleted;
                 }
             }
+        }
+    }
+
+    private static Map<String, byte[]> readOnce(Path place) throws IOException {
+        var contents = new TreeMap<String, byte[]>();
+        try (var files = Files.walk(place)) {
+            for (var file : files.filter(path -> !Files.isDirectory(path)).toList()) {
+                contents.put(place.relativize(file).toString(), Files.readAllBytes(file));
+            }
+        } catch (UncheckedIOException failure) {
+            throw requireNonNull(failure.getCause());
         }
         return contents;
     }
