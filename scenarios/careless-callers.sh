@@ -26,7 +26,7 @@ told_after=()
 compile_program() {
   local app=$root/target/app
   "$root/balsa" --version >/dev/null 9>&-
-  classpath=$(printf '%s:' "$app/$(cat "$app/current")"/lib/*.jar)$folder/classes
+  classpath=$(printf '%s:' "$app/$(head -n 1 "$app/current")"/lib/*.jar)$folder/classes
   "$jdk/bin/javac" -d "$folder/classes" -cp "$classpath" \
     "$root"/raft-member/src/main/java/io/balsa/raft/member/*.java \
     "$root/scenarios/src/test/java/io/balsa/scenarios/CarelessMember.java" 9>&-

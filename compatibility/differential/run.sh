@@ -29,7 +29,7 @@ await "Balsa answers" answers 1 /health 200 ''
 await "etcd answers" answers 2 /health 200 ''
 
 jdk=$(find_jdk)
-app=$root/target/app/$(cat "$root/target/app/current")/lib
+app=$root/target/app/$(head -n 1 "$root/target/app/current")/lib
 if "$jdk/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -cp "$app/*" "$here/Differential.java" \
   "${client_ports[2]}" "${client_ports[1]}" "${1:-100000}" "${2:-$RANDOM}" 9>&-; then
   ok "all answers are the same"
