@@ -259,8 +259,6 @@ class EveryFieldTest {
                     logging.format = "xml" | logging.format must be one of text, json, not "xml"
                     http.listen_addr = "127.0.0.1:2380" | http.listen_addr must not be node.listen_
                     cluster.join = true | cluster.join needs to know the first members
-                    cluster.id = "blue" | cluster.id must be 1 to 16 hexadecimal digits
-                    cluster.id = "b965b44c741dbcd8" | cluster.id is for a member that joins
                     storage.compression = 1 | unknown key storage.compression
                     """)
     void saysWhatIsWrongAndWhere(String line, String message) {
@@ -269,6 +267,14 @@ class EveryFieldTest {
                 .hasMessageStartingWith("config.toml:3: " + message)
                 .message()
                 .doesNotContain("\n");
+    }
+
+    @Test
+    void takesTheIdOfAClusterOnlyInDigitsAndToJoinIt() {
+        saysWhatIsWrongAndWhere(
+                "cluster.id = \"blue\"", "cluster.id must be 1 to 16 hexadecimal digits");
+        saysWhatIsWrongAndWhere(
+                "cluster.id = \"b965b44c741dbcd8\"", "cluster.id is for a member that joins");
     }
 
     @Test
