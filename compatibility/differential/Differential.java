@@ -88,7 +88,8 @@ final class Differential {
 
     private void request(int number) {
         var request = requests.next();
-        var pending = servers.stream().map(server -> server.ask(request)).toList();
+        var pending =
+                List.of(servers.getFirst().ask(awaited(request)), servers.getLast().ask(request));
         var answers = pending.stream().map(answer -> comparable(answer.join())).toList();
         compare(number, request, answers);
         var header = answers.getFirst().header();
@@ -194,6 +195,13 @@ final class Differential {
             case HashKVResponse.Builder hash -> new Answer(hash.clearHashRevision().build(), "");
             default -> new Answer(message.build(), "");
         };
+    }
+
+    /// Until etcd has finished a compaction, its hash may include what is about to go.
+    private static Message awaited(Message request) {
+        return request instanceof CompactionRequest compaction
+                ? compaction.toBuilder().setPhysical(true).build()
+                : request;
     }
 
     /// A message, or an error without one.
