@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Upgrades a running group, one member at a time, while somebody writes: from an earlier version of Balsa to this one.
-# No acknowledged write may be lost, and a new command must wait until all members know it.
+# No acknowledged write may be lost, and a new command must wait until all members know it. The two checks
+# of that fail if the earlier version can raise the alarm NOSPACE by hand already.
 #
 #   scenarios/upgrade.sh OLD      # the launcher `balsa` of the earlier version, such as of another source tree
 #
