@@ -5,8 +5,8 @@
 #
 #   benchmarks/write-amplification.sh [MINUTES]      # 60 unless given
 #
-# Linux counts a whole large page of its cache for each small write to it. So the figure for Balsa is too high
-# while it writes its first segment, which goes through the cache: look at what later minutes add.
+# Linux may count a whole large page of its cache for each small write to it. So look at what later minutes
+# add, too: new segments of the log bypass the cache.
 #
 # ETCD=etcd-current in the environment takes the current etcd. Everything it starts it ends.
 set -euo pipefail
