@@ -142,7 +142,7 @@ public final class WatchHub implements AutoCloseable {
             while (!isClosed) {
                 var before = dispatcher.revision();
                 turn();
-                rest(dispatcher.revision() - before >= BUSY_REVISIONS);
+                rest(!dispatcher.isIdle() && dispatcher.revision() - before >= BUSY_REVISIONS);
             }
         } catch (RuntimeException | Error broken) {
             failure.complete(broken);
