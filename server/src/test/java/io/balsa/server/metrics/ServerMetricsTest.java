@@ -88,7 +88,7 @@ class ServerMetricsTest {
                 AdminServiceGrpc.newBlockingStub(members.channel(server))
                         .snapshot(SnapshotRequest.getDefaultInstance());
         TestMembers.await(
-                () -> valueOrFail(server, "storage_snapshots_created_total", "") == created + 1);
+                () -> value(server, "storage_snapshots_created_total", "") == created + 1);
     }
 
     @Test
@@ -100,12 +100,12 @@ class ServerMetricsTest {
             http.post(server, "/kv/a", "1");
             assertThat(watches.next().getEventsCount()).isEqualTo(1);
 
-            TestMembers.await(() -> valueOrFail(server, "watch_events_total", "") == 1);
+            TestMembers.await(() -> value(server, "watch_events_total", "") == 1);
             assertThat(value(server, "watch_streams", "")).isEqualTo(1);
             assertThat(value(server, "watch_watchers", "")).isEqualTo(1);
             assertThat(value(server, "watch_watchers_behind", "")).isZero();
         }
-        TestMembers.await(() -> valueOrFail(server, "watch_watchers", "") == 0);
+        TestMembers.await(() -> value(server, "watch_watchers", "") == 0);
     }
 
     @Test
@@ -139,7 +139,7 @@ class ServerMetricsTest {
 
         http.postJson(first, "/add-learner", "[2,'%s']".formatted(second.peerAddress()));
 
-        TestMembers.await(() -> valueOrFail(second, "storage_snapshots_restored_total", "") > 0);
+        TestMembers.await(() -> value(second, "storage_snapshots_restored_total", "") > 0);
         assertThat(value(second, "storage_snapshots_restored_total", "")).isEqualTo(1);
     }
 
@@ -195,7 +195,7 @@ class ServerMetricsTest {
         http.post(first, "/kv/a", "2");
         http.post(first, "/kv/a", "3");
 
-        TestMembers.await(() -> valueOrFail(first, "raft_append_entries_total", success) > before);
+        TestMembers.await(() -> value(first, "raft_append_entries_total", success) > before);
         assertThat(value(first, "raft_replication_latency_ms_count", "peer=\"2\"")).isPositive();
         var latest = servers.getLast();
         assertThat(value(latest, "raft_vote_requests_total", "granted=\"true\"")).isZero();
@@ -250,25 +250,27 @@ class ServerMetricsTest {
     @Test
     void hasTheNamesOfEtcd() throws Exception {
         var server = members.alone(Map.of("limits.store_bytes_max", "10000000"));
-        var before = number(server, "etcd_server_proposals_applied_total");
-        var writes = number(server, "etcd_disk_wal_fsync_duration_seconds_count");
+        var before = metrics(server);
         var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
         var _ = KVGrpc.newBlockingStub(members.channel(server)).put(put);
 
-        assertThat(number(server, "etcd_server_has_leader")).isEqualTo(1);
-        assertThat(number(server, "etcd_server_is_leader")).isEqualTo(1);
-        assertThat(number(server, "etcd_server_leader_changes_seen_total")).isEqualTo(1);
-        assertThat(number(server, "etcd_server_proposals_applied_total")).isGreaterThan(before);
-        assertThat(number(server, "etcd_server_proposals_failed_total")).isZero();
-        assertThat(number(server, "etcd_server_proposals_pending")).isZero();
-        assertThat(number(server, "etcd_server_quota_backend_bytes")).isEqualTo(10_000_000);
-        assertThat(number(server, "etcd_mvcc_db_total_size_in_bytes")).isPositive();
-        assertThat(number(server, "etcd_disk_wal_fsync_duration_seconds_count"))
+        // The member proposes its quota soon after its start, so the put need not be the last.
+        TestMembers.await(() -> number(metrics(server), "etcd_server_proposals_pending") == 0);
+        var after = metrics(server);
+        assertThat(number(after, "etcd_server_has_leader")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_is_leader")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_leader_changes_seen_total")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_proposals_applied_total"))
+                .isGreaterThan(number(before, "etcd_server_proposals_applied_total"));
+        assertThat(number(after, "etcd_server_proposals_failed_total")).isZero();
+        assertThat(number(after, "etcd_server_quota_backend_bytes")).isEqualTo(10_000_000);
+        assertThat(number(after, "etcd_mvcc_db_total_size_in_bytes")).isPositive();
+        assertThat(number(after, "etcd_disk_wal_fsync_duration_seconds_count"))
                 .isEqualTo(
-                        number(server, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"}"))
-                .isGreaterThan(writes);
-        assertThat(number(server, "etcd_network_client_grpc_received_bytes_total")).isPositive();
-        assertThat(number(server, "etcd_network_peer_sent_failures_total")).isZero();
+                        number(after, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"}"))
+                .isGreaterThan(number(before, "etcd_disk_wal_fsync_duration_seconds_count"));
+        assertThat(number(after, "etcd_network_client_grpc_received_bytes_total")).isPositive();
+        assertThat(number(after, "etcd_network_peer_sent_failures_total")).isZero();
     }
 
     @Test
@@ -276,15 +278,9 @@ class ServerMetricsTest {
         var server = members.three().getFirst();
         var name = "etcd_network_peer_round_trip_time_seconds";
 
-        TestMembers.await(() -> {
-            try {
-                return number(server, name + "_count") > 0;
-            } catch (Exception failure) {
-                throw new AssertionError(failure);
-            }
-        });
+        TestMembers.await(() -> number(metrics(server), name + "_count") > 0);
 
-        assertThat(number(server, name + "_sum")).isPositive();
+        assertThat(number(metrics(server), name + "_sum")).isPositive();
     }
 
     @Test
@@ -304,27 +300,26 @@ class ServerMetricsTest {
         }
     }
 
+    private String metrics(Server server) {
+        try {
+            return http.get(server, "/metrics");
+        } catch (Exception failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
     /// The value of a metric without further labels.
-    private double number(Server server, String name) throws Exception {
-        return http.get(server, "/metrics")
-                .lines()
+    private static double number(String metrics, String name) {
+        return metrics.lines()
                 .filter(line -> line.startsWith(name + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no " + name));
     }
 
-    private double valueOrFail(Server server, String name, String labels) {
-        try {
-            return value(server, name, labels);
-        } catch (Exception failure) {
-            throw new AssertionError(failure);
-        }
-    }
-
     /// The value of the first line of this name whose labels contain `labels`.
-    private double value(Server server, String name, String labels) throws Exception {
-        var text = http.get(server, "/metrics");
+    private double value(Server server, String name, String labels) {
+        var text = metrics(server);
         var line =
                 Pattern.compile(
                                 "^%s\\{[^\n]*%s[^\n]*\\} (\\S+)$"
