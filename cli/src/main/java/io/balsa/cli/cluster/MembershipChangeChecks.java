@@ -23,7 +23,8 @@ final class MembershipChangeChecks {
 
     private MembershipChangeChecks() {}
 
-    /// The status of all members, once one of them leads or knows the leader.
+    /// The status of all members, once one of them leads or knows the leader. A leader that was
+    /// just elected has heard of nobody yet, so it gets a moment for that.
     ///
     /// @throws CommandLineFailure if that does not happen in time
     static ClusterStatus look(CommandLineClient group, Duration time) {
@@ -34,14 +35,31 @@ final class MembershipChangeChecks {
                     group.ask(
                             () -> ProgressBar.Step.of("looking for the leader"),
                             ClusterStatus.of(group, PATIENCE));
+            var waited = Duration.ofNanos(System.nanoTime() - start);
             if (clusterStatus.statuses().stream().anyMatch(MemberStatus::hasLeader)) {
-                return clusterStatus;
-            }
-            if (System.nanoTime() - start > time.toNanos()) {
+                if (hasHeardOfAll(clusterStatus) || waited.compareTo(PATIENCE) > 0) {
+                    return clusterStatus;
+                }
+            } else if (waited.compareTo(time) > 0) {
                 throw noLeader(clusterStatus);
             }
             LockSupport.parkNanos(PERIOD_NANOS);
         }
+    }
+
+    private static boolean hasHeardOfAll(ClusterStatus clusterStatus) {
+        return members(clusterStatus).stream()
+                .allMatch(member ->
+                        clusterStatus.isLeader(member.getAddress().getId())
+                                || member.getFollower().hasHeardMsAgo());
+    }
+
+    /// The members as the leader knows them; none if it has not answered.
+    private static List<Member> members(ClusterStatus clusterStatus) {
+        return clusterStatus
+                .leader()
+                .map(leader -> leader.getMembership().getMembersList())
+                .orElse(List.of());
     }
 
     /// A learner that is down would delay its promotion, and later count as a voter.
@@ -60,11 +78,7 @@ final class MembershipChangeChecks {
     /// Without a running majority, neither this removal nor any later change could be committed.
     static void removal(ClusterStatus clusterStatus, List<Long> ids) {
         var left =
-                clusterStatus
-                        .leader()
-                        .map(leader -> leader.getMembership().getMembersList())
-                        .orElse(List.of())
-                        .stream()
+                members(clusterStatus).stream()
                         .filter(Member::getVoter)
                         .filter(member -> !ids.contains(member.getAddress().getId()))
                         .toList();

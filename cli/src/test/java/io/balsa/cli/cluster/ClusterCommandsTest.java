@@ -53,6 +53,16 @@ class ClusterCommandsTest {
         assertThat(removed.at("/retired/0").asLong()).isEqualTo(3);
     }
 
+    /// A leader that was just elected has heard of nobody yet.
+    @Test
+    void takesNobodyForGoneRightAfterAnElection() throws Exception {
+        var all = TestGroup.endpoints(group.three());
+
+        for (var round = 1; round <= 6; round++) {
+            ok("cluster transfer %d -e %s".formatted(round % 3 + 1, all));
+        }
+    }
+
     @Test
     void foundsAGroupOfSeveralMembersAtOnce() throws Exception {
         var servers = group.threeOfNoGroup();
