@@ -133,11 +133,16 @@ public final class DataCommand {
                         () -> ProgressBar.Step.of("checking the log", done.get(), names.size()),
                         () -> {
                             var files = new Table("file", "entries", "from", "to", "state");
+                            var places = new StringBuilder();
                             for (var name : names) {
-                                files.row(columns(SegmentReport.of(segments, name)));
+                                var report = SegmentReport.of(segments, name);
+                                files.row(columns(report));
+                                report.damage()
+                                        .forEach(
+                                                place -> places.append("damaged: " + place + "\n"));
                                 done.incrementAndGet();
                             }
-                            return files.text();
+                            return files.text() + places;
                         });
     }
 
@@ -167,7 +172,7 @@ public final class DataCommand {
             "%,d".formatted(file.entries()),
             "" + file.firstIndex(),
             "" + file.lastIndex(),
-            file.damage() == null ? "sound" : "damaged: " + file.damage()
+            file.damage().isEmpty() ? "sound" : "damaged"
         };
     }
 

@@ -6,16 +6,19 @@ import io.balsa.raft.log.disk.Disk;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /// What a file of the log contains.
 ///
-/// @param entries the number of entries in it, also of those that were dropped later
+/// @param entries the number of sound entries in it, also of those that were dropped later
 /// @param firstIndex the lowest index of these entries; 0 if there are none
 /// @param lastIndex the highest index of these entries; 0 if there are none
-/// @param damage what is damaged first, and where; null if nothing is
+/// @param damage each damaged place, with the entries around it. If the header of the file is
+///   damaged or the file is cut off, nothing after that is looked at
 public record SegmentReport(
-        String file, int entries, long firstIndex, long lastIndex, @Nullable String damage) {
+        String file, long entries, long firstIndex, long lastIndex, List<String> damage) {
     /// The files of a log, in order.
     public static List<String> files(Disk disk) throws IOException {
         return disk.list().stream().filter(Segment::isName).toList();
@@ -24,23 +27,46 @@ public record SegmentReport(
     /// Reads one file by itself, so damage in another does not hide that in this one. Whether all
     /// files fit together, [SegmentedLog#open] finds out. Changes nothing.
     public static SegmentReport of(Disk disk, String name) throws IOException {
-        var entries = 0;
-        var first = Long.MAX_VALUE;
-        var last = 0L;
-        String damage = null;
+        var indexes = new LongSummaryStatistics();
+        var damage = new ArrayList<String>();
         try (var file = disk.open(name)) {
-            var scan = new SegmentScan(new Segment(SegmentHeader.read(file), file));
-            for (var frame = scan.next(); frame != null; frame = scan.next()) {
-                var count = frame.entries().size();
-                if (count > 0) {
-                    entries += count;
-                    first = Math.min(first, frame.nextIndex());
-                    last = Math.max(last, frame.nextIndex() + count - 1);
+            read(new Segment(SegmentHeader.read(file), file), indexes, damage);
+        } catch (CorruptLogException found) {
+            damage.add(found.damage());
+        }
+        return indexes.getCount() == 0
+                ? new SegmentReport(name, 0, 0, 0, damage)
+                : new SegmentReport(
+                        name, indexes.getCount(), indexes.getMin(), indexes.getMax(), damage);
+    }
+
+    private static void read(Segment segment, LongSummaryStatistics indexes, List<String> damage)
+            throws IOException {
+        var scan = new SegmentScan(segment);
+        var before = segment.header().lastEntry().index();
+        while (true) {
+            try {
+                var frame = scan.next();
+                if (frame == null) {
+                    return;
+                }
+                frame.entries().forEach(entry -> indexes.accept(entry.id().index()));
+                before = frame.nextIndex() + frame.entries().size() - 1;
+            } catch (CorruptLogException found) {
+                var isWhole = segment.file().size() >= segment.bytes();
+                var next = isWhole ? scan.skipDamage() : null;
+                damage.add(found.damage() + around(before, next));
+                if (next == null) {
+                    return;
                 }
             }
-        } catch (CorruptLogException found) {
-            damage = found.damage();
         }
-        return new SegmentReport(name, entries, entries == 0 ? 0 : first, last, damage);
+    }
+
+    private static String around(long before, @Nullable FrameMarker next) {
+        return next == null
+                ? " It follows entry %d.".formatted(before)
+                : " It follows entry %d, and the file goes on with entry %d."
+                        .formatted(before, next.firstIndex());
     }
 }

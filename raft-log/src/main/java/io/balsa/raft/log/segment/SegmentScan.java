@@ -149,6 +149,22 @@ final class SegmentScan {
                 && end - mark.frameBytes() == segment.end();
     }
 
+    /// Goes on with the next frame after damage. A mark is only valid in its place, so no payload
+    // is
+    /// taken for one. Returns the mark, or null if no frame follows.
+    @Nullable FrameMarker skipDamage() throws IOException {
+        for (var at = segment.end() + SLOT_BYTES;
+                at <= segment.bytes() - SLOT_BYTES;
+                at += SLOT_BYTES) {
+            var mark = FrameMarker.at(window.slot(at), segment.place(at));
+            if (mark != null && mark.kind() == FrameMarker.Kind.OPENING) {
+                segment.advance(at - segment.end(), mark.previous());
+                return mark;
+            }
+        }
+        return null;
+    }
+
     /// How the segment ends. Valid when there are no more frames.
     Ending ending() {
         return ending;

@@ -60,6 +60,32 @@ class LogDamageTest {
         assertThat(bitsFound(segments())).isGreaterThan(8 * (512 + 1800));
     }
 
+    @Test
+    void reportsEveryDamagedFrameOfAFileWithTheEntriesAroundIt() throws IOException {
+        disk = new RecordingDisk();
+        try (var log = SegmentedLog.open(disk, SEGMENT_BYTES)) {
+            for (var index = 1; index <= 6; index++) {
+                var payload = ByteBuffer.wrap("x".repeat(32).getBytes(UTF_8));
+                var entry = new Entry(new EntryId(1, index), Entry.Kind.COMMAND, payload);
+                log.write(new LogWrite(new Ballot(1, null), index - 1, List.of(entry)));
+            }
+        }
+        disk = disk.copy();
+        // Each frame has 128 bytes. One loses a bit of its payload, and one of its first mark.
+        disk.bytes(Segment.name(1))[512 + 128 + 70] ^= 1;
+        disk.bytes(Segment.name(1))[512 + 3 * 128 + 9] ^= 1;
+
+        var report = SegmentReport.of(disk, Segment.name(1));
+
+        assertThat(report.entries()).isEqualTo(4);
+        assertThat(report.lastIndex()).isEqualTo(6);
+        assertThat(report.damage()).hasSize(2);
+        assertThat(report.damage().getFirst())
+                .contains("offset 640: ", "follows entry 1, and the file goes on with entry 3");
+        assertThat(report.damage().getLast())
+                .contains("offset 896: ", "follows entry 3, and the file goes on with entry 5");
+    }
+
     private int bitsFound(List<String> names) {
         return FlippedBits.found(disk, state, SEGMENT_BYTES, names);
     }
