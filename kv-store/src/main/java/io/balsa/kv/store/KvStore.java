@@ -52,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The replicated key-value store of one member.
@@ -133,32 +132,56 @@ public final class KvStore implements StateMachine<LazyResult> {
         } catch (MalformedCommandException malformed) {
             return new Rejected(revision(), malformed.problem());
         }
+        var wanted = known instanceof ByUser(_, var inner) ? inner : known;
         var problem = authorization().problem(known);
+        // These two are checked as they are carried out, so that nothing is done twice.
+        if (problem == null && !(wanted instanceof Execute || wanted instanceof ChangeAuth)) {
+            problem = problem(wanted);
+        }
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
         var outcome =
-                switch (known instanceof ByUser(_, var wanted) ? wanted : known) {
+                switch (wanted) {
                     case Execute execute -> execute(execute, hasHistory);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
                     case RefusePuts(var isRefusing) -> refusePuts(isRefusing);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
-                            isFull()
-                                    ? new Rejected(revision(), Problem.STORE_FULL)
-                                    : leaseCommands.grant(lease, ttlMillis, id.index());
+                            leaseCommands.grant(lease, ttlMillis, id.index());
                     case RevokeLease(var lease) -> leaseCommands.revoke(lease);
                     case RenewLeases(var leases) -> leaseCommands.renew(leases);
                     case CheckpointLeases(var leases) -> leaseCommands.checkpoint(leases);
                     case ChangeAuth(var change) -> changeAuth(change);
-                    case ByUser _ -> new Rejected(revision(), Problem.MALFORMED_COMMAND);
+                    case ByUser _ -> throw new IllegalStateException("that is a problem");
                 };
         if (!hasHistory) {
             store.forgetHistory();
         }
         compareWithQuota();
         return outcome;
+    }
+
+    /// What the present state has against a command, or null. Changes nothing, and looks neither at
+    /// permissions nor at sessions.
+    public @Nullable Problem problem(Command command) {
+        return switch (command) {
+            case Execute(var operation, _, _) when isFull && operation.mayPut() ->
+                    Problem.STORE_FULL;
+            case Execute(var operation, _, var limits) ->
+                    new WriteExecution(store, limits, 1, true).problem(operation);
+            case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
+            case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
+            case GrantLease _ when isFull -> Problem.STORE_FULL;
+            case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
+            case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
+            case RefusePuts _ when version < 1 -> Problem.OLDER_MEMBERS;
+            case ChangeAuth(var change) -> new AuthEdit(auth).carryOut(change);
+            case ByUser _ -> Problem.MALFORMED_COMMAND;
+            case Compact _, GrantLease _, RevokeLease _, RefusePuts _ -> null;
+            case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
+        };
     }
 
     private LazyResult execute(Execute command, boolean hasHistory) {
@@ -177,12 +200,6 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private KvResult compact(long revision) {
-        if (revision > revision()) {
-            return new Rejected(revision(), Problem.FUTURE_REVISION);
-        }
-        if (revision <= store.compactedRevision()) {
-            return new Rejected(revision(), Problem.COMPACTED);
-        }
         store.compact(revision);
         return new CompactResult(revision());
     }
@@ -200,9 +217,6 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private KvResult refusePuts(boolean isRefusing) {
-        if (version < 1) {
-            return new Rejected(revision(), Problem.OLDER_MEMBERS);
-        }
         refusesPuts = isRefusing;
         return new SettingResult(revision());
     }
@@ -343,21 +357,6 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// Passes the latest pairs of a range to `visitor` in order, for as long as it wants more.
     public void scan(KeyRange keys, OrderedPairs.Visitor visitor) {
         store.latest().scan(keys, visitor);
-    }
-
-    /// The first pairs of the store, up to this number of pairs and bytes.
-    public RangeResult first(int pairsMax, long bytesMax) {
-        var first = new ArrayList<KeyValue>();
-        var bytes = new long[1];
-        var latest = store.latest();
-        latest.scan(
-                KeyRange.ALL,
-                pair -> {
-                    bytes[0] += pair.bytes();
-                    return first.size() < pairsMax && bytes[0] <= bytesMax && first.add(pair);
-                });
-        var count = latest.count(KeyRange.ALL);
-        return new RangeResult(revision(), first, first.size() < count, count);
     }
 
     /// The changes of a key since the last compaction, the latest first: the pair after each

@@ -1,14 +1,15 @@
 package io.balsa.kv.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.Command.Remaining;
 import io.balsa.kv.store.KvResult.LeaseResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.mvcc.MvccStore;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out the commands for leases.
+/// Carries out the commands for leases that have no [KvStore#problem].
 final class LeaseCommands {
     private final MvccStore store;
     private final int endedKeysMax;
@@ -20,18 +21,12 @@ final class LeaseCommands {
     }
 
     KvResult grant(long id, long ttlMillis, long index) {
-        if (store.leases().get(id) != null) {
-            return new Rejected(store.revision(), Problem.LEASE_EXISTS);
-        }
         store.leases().set(Lease.granted(id, ttlMillis, index));
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
     KvResult revoke(long id) {
-        var lease = store.leases().get(id);
-        if (lease == null) {
-            return new Rejected(store.revision(), Problem.LEASE_NOT_FOUND);
-        }
+        var lease = requireNonNull(store.leases().get(id));
         end(lease, endedKeysMax);
         var ttlMillis = store.leases().get(id) == null ? 0 : lease.ttlMillis();
         return new LeaseResult(store.revision(), List.of(ttlMillis));

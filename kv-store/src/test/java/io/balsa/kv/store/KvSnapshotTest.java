@@ -120,7 +120,7 @@ class KvSnapshotTest {
         var store = new KvStore();
         store.restore(new ByteArrayInputStream(old));
 
-        assertThat(store.first(2, 1_000).pairs())
+        assertThat(((KvResult.RangeResult) store.read(RangeQuery.of(KeyRange.ALL))).pairs())
                 .containsExactly(new KeyValue(Bytes.of("k"), Bytes.of("v"), 2, 5, 3, 9, 0));
         assertThat(store.quota()).isZero();
     }

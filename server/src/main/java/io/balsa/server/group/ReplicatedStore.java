@@ -178,22 +178,23 @@ public final class ReplicatedStore {
         if (problem.isPresent()) {
             return refused(problem.get(), () -> validation.sizeViolation(command, once));
         }
-        return ifPermitted(
-                new Command.Execute(command, own, validation.limits().work()),
-                permitted ->
-                        workers.deletions.ifWithin(
-                                this, command, () -> proposeTraced(permitted, kind)));
+        var execute = new Command.Execute(command, own, validation.limits().work());
+        var trace = options.followed.begin(); // While this thread knows the request.
+        var answer = ifPermitted(execute, named -> ifPossible(execute, named, trace, kind));
+        return trace == null ? answer : answer.whenComplete((_, failure) -> trace.end(failure));
     }
 
-    private CompletableFuture<StoreAnswer> proposeTraced(
-            Command command, RetryingRequest.Kind kind) {
-        var plain = CommandFormat.encode(command);
-        var followed = options.followed.begin();
-        if (followed == null) {
-            return propose(plain, kind);
-        }
-        return propose(CommandFormat.withTrace(plain, followed.context()), kind)
-                .whenComplete((_, failure) -> followed.end(failure));
+    /// Proposes `named`, which is `execute` in the name of its caller, unless it is refused.
+    private CompletableFuture<StoreAnswer> ifPossible(
+            Command.Execute execute,
+            Command named,
+            WriteTracer.@Nullable Write trace,
+            RetryingRequest.Kind kind) {
+        var plain = CommandFormat.encode(named);
+        var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
+        Supplier<CompletableFuture<StoreAnswer>> write = () -> propose(bytes, kind);
+        return new EarlyRefusal(this, execute)
+                .orElse(() -> workers.deletions.ifWithin(this, execute.operation(), write));
     }
 
     /// Goes on with a command in the name of its caller. Nothing enters the log if he may not carry

@@ -8,16 +8,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.UnknownFieldSet;
 
 import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.AuthUserDeleteRequest;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
+import io.grpc.Channel;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -26,8 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.Collections;
 import java.util.List;
 
-/// Bad requests are refused before the log. Only what a put, a transaction or a revocation finds in
-/// the store is not known until it is applied, as in etcd.
+/// Bad requests are refused before the log, also those that only the state of the store forbids.
 class RefusedRequestsTest {
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
     private static final RequestOp PUT_OPERATION =
@@ -54,8 +57,54 @@ class RefusedRequestsTest {
             assertRefused("mvcc: required revision is a future revision", () -> kv.compact(future));
             sendBadTransactions(kv);
             sendBadOperations(kv);
+            sendWhatTheStateForbids(channel);
             return server.state().lastEntry().equals(before);
         });
+    }
+
+    /// The lease is granted at the leader, and the follower may not have heard of it yet.
+    @Test
+    void areNotConfusedWithWhatAFollowerDoesNotKnowYet() throws Exception {
+        var servers = members.three();
+        var leader = TestMembers.leader(servers);
+        var follower = servers.get((servers.indexOf(leader) + 1) % servers.size());
+        var leases = LeaseGrpc.newBlockingStub(members.channel(leader));
+        var kv = KVGrpc.newBlockingStub(members.channel(follower));
+
+        for (var i = 0; i < 50; i++) {
+            var lease = leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3_600).build());
+            assertThat(kv.put(PUT.toBuilder().setLease(lease.getID()).build()).hasHeader())
+                    .isTrue();
+        }
+    }
+
+    private static void sendWhatTheStateForbids(Channel channel) {
+        var kv = KVGrpc.newBlockingStub(channel);
+        var unknownLease = PUT.toBuilder().setLease(8).build();
+        var unknownKey = PUT.toBuilder().setIgnoreValue(true).build();
+        var future = RangeRequest.newBuilder().setKey(copyFromUtf8("b")).setRevision(1_000);
+        var revoke = LeaseRevokeRequest.newBuilder().setID(8).build();
+        var nobody = AuthUserDeleteRequest.newBuilder().setName("nobody").build();
+
+        assertRefused("requested lease not found", () -> kv.put(unknownLease));
+        assertRefused("key not found", () -> kv.put(unknownKey));
+        assertRefused(
+                "requested lease not found",
+                () -> kv.txn(after(RequestOp.newBuilder().setRequestPut(unknownLease))));
+        assertRefused(
+                "mvcc: required revision is a future revision",
+                () -> kv.txn(after(RequestOp.newBuilder().setRequestRange(future))));
+        assertRefused(
+                "requested lease not found",
+                () -> LeaseGrpc.newBlockingStub(channel).leaseRevoke(revoke));
+        assertRefused(
+                "user name not found", () -> AuthGrpc.newBlockingStub(channel).userDelete(nobody));
+    }
+
+    /// A transaction with a good put, and then this.
+    private static TxnRequest after(RequestOp.Builder operation) {
+        var good = RequestOp.newBuilder().setRequestPut(PUT.toBuilder().setKey(copyFromUtf8("c")));
+        return TxnRequest.newBuilder().addSuccess(good).addSuccess(operation).build();
     }
 
     private static void sendBadOperations(KVBlockingStub kv) {

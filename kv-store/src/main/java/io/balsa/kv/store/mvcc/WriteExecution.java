@@ -48,21 +48,33 @@ public final class WriteExecution {
         if (command instanceof Txn txn) {
             var budget = WorkBudget.of(limits);
             var branch = ChosenBranch.of(txn, store.latest(), budget);
-            var problem = budget.problem() == null ? problem(branch, budget) : budget.problem();
+            var problem = problem(branch, budget);
             return problem == null ? run(branch) : new Rejected(before, problem);
         }
-        var problem = problem(command, false);
-        if (problem == null && command instanceof DeleteRange(_, var previous) && previous) {
+        var problem = problem(command);
+        return problem == null ? runSimple(command) : new Rejected(before, problem);
+    }
+
+    /// Why [#run] would refuse a command, or null. Changes nothing.
+    public @Nullable Problem problem(Operation command) {
+        if (command instanceof Txn txn) {
+            var budget = WorkBudget.of(limits);
+            return problem(ChosenBranch.of(txn, store.latest(), budget), budget);
+        }
+        if (command instanceof DeleteRange(_, var previous) && previous) {
             var budget = new WorkBudget(Long.MAX_VALUE, limits.answerBytesMax());
             reserve(command, budget);
-            problem = budget.problem();
+            return budget.problem();
         }
-        return problem == null ? runSimple(command) : new Rejected(before, problem);
+        return problem(command, false);
     }
 
     /// What speaks against a branch, given the store's content, or null. Of several problems, it
     /// reports that of a write, like etcd.
     private @Nullable Problem problem(ChosenBranch branch, WorkBudget budget) {
+        if (budget.problem() != null) {
+            return budget.problem();
+        }
         var path = branch.path();
         var writes = path.stream().filter(each -> !each.isReadOnly()).toList();
         var reads = path.stream().filter(Operation::isReadOnly).toList();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
@@ -17,6 +18,7 @@ import io.balsa.server.http.Json;
 import io.balsa.server.http.LocalMember;
 import io.balsa.server.http.RoleNames;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -41,8 +43,20 @@ final class FailoverState implements HttpHandler {
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         var pairsMax = store.readObjections().apply(KeyRange.ALL) == null ? PAIRS_MAX : 0;
         return FailoverErrors.REPLIES.any(
-                () -> store.ask(kv -> kv.first(pairsMax, PAIR_BYTES_MAX), Consistency.LOCAL),
-                this::form);
+                () -> store.ask(kv -> first(kv, pairsMax), Consistency.LOCAL), this::form);
+    }
+
+    private static RangeResult first(KvStore store, int pairsMax) {
+        var first = new ArrayList<KeyValue>();
+        var bytes = new long[1];
+        store.scan(
+                KeyRange.ALL,
+                pair -> {
+                    bytes[0] += pair.bytes();
+                    return first.size() < pairsMax && bytes[0] <= PAIR_BYTES_MAX && first.add(pair);
+                });
+        var count = store.extent().keys();
+        return new RangeResult(store.revision(), first, first.size() < count, count);
     }
 
     private HttpResponse form(RangeResult range) {
