@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 
-/// A new file of zeros that bypasses the system's page cache, which would take much of the time of
-/// a write.
+/// A file that ends with zeros, and bypasses the system's page cache, which would take much of the
+/// time of a write.
 ///
 /// A disk writes whole pages. So the other bytes of a page are written again, unchanged. The system
 /// does the same through its cache, so a crash leaves the same.
@@ -50,17 +50,23 @@ final class DirectFile implements DiskFile {
         }
     }
 
-    private DirectFile(String name, FileChannel channel, long size, Buffers buffers) {
+    private DirectFile(String name, FileChannel channel, long size, Buffers buffers, long zerosAt) {
         this.name = name;
         this.channel = channel;
         this.size = size;
         this.buffers = buffers;
+        this.zerosAt = zerosAt;
     }
 
-    /// Opens the file `name` of zeros at `path`. Returns null if the cache cannot be bypassed.
-    static @Nullable DirectFile open(String name, Path path, Buffers buffers) throws IOException {
+    /// Opens the file `name` at `path`. Returns null if the cache cannot be bypassed.
+    ///
+    /// @param zerosFrom from here on, the file contains only zeros
+    static @Nullable DirectFile open(String name, Path path, Buffers buffers, long zerosFrom)
+            throws IOException {
         var channel = channel(path, READ, WRITE, DSYNC);
-        return channel == null ? null : new DirectFile(name, channel, channel.size(), buffers);
+        return channel == null
+                ? null
+                : new DirectFile(name, channel, channel.size(), buffers, endOfPage(zerosFrom));
     }
 
     /// A channel that bypasses the cache, for buffers from [DiskFile#pages(int)]. Null if that is

@@ -9,6 +9,12 @@ public interface Disk {
     /// Opens an existing file for reading and writing.
     DiskFile open(String name) throws IOException;
 
+    /// The same file, for many small writes from `end` on, where it has only zeros. Use the result
+    /// in place of `file`, which may be closed.
+    default DiskFile reopenToAppend(DiskFile file, long end) throws IOException {
+        return file;
+    }
+
     /// Creates a file of `bytes` zeros. Name, size and zeros are durable when this returns. After a
     /// crash before that, the file is complete or does not exist.
     ///

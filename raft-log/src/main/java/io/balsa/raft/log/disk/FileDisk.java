@@ -29,9 +29,10 @@ import java.util.Set;
 /// A [Disk] on a folder of the file system.
 ///
 /// Files are filled with zeros when created and opened with `O_DSYNC`. So a write changes only
-/// data, and one system call makes it durable. Files that grow are synced on request. New files of
-/// whole pages bypass the system's cache if possible. Do not interrupt threads that use these
-/// files: Java closes a file when its reader or writer is interrupted.
+/// data, and one system call makes it durable. Files that grow are synced on request. Files of
+/// whole pages that are new, or appended to, bypass the system's cache if possible. Do not
+/// interrupt threads that use these files: Java closes a file when its reader or writer is
+/// interrupted.
 public final class FileDisk implements Disk {
     /// The end of the name of a file that is still being filled. After a crash, such files are
     /// deleted.
@@ -141,11 +142,27 @@ public final class FileDisk implements Disk {
             Files.deleteIfExists(unfinished);
             throw isFull(failure) ? full(name, bytes) : failure;
         }
-        var direct =
-                bytes % DirectFile.PAGE_BYTES == 0
-                        ? DirectFile.open(name, path(name), buffers())
-                        : null;
+        var direct = direct(name, bytes, 0);
         return direct == null ? open(name) : direct;
+    }
+
+    /// The system's cache may hold a file in pages of megabytes, and go through a whole page for
+    /// each write.
+    @Override
+    public DiskFile reopenToAppend(DiskFile file, long end) throws IOException {
+        var direct = direct(file.name(), file.size(), end);
+        if (direct == null) {
+            return file;
+        }
+        file.close();
+        return direct;
+    }
+
+    private @Nullable DirectFile direct(String name, long bytes, long zerosFrom)
+            throws IOException {
+        return bytes % DirectFile.PAGE_BYTES == 0
+                ? DirectFile.open(name, path(name), buffers(), zerosFrom)
+                : null;
     }
 
     private synchronized DirectFile.Buffers buffers() {

@@ -70,7 +70,9 @@ final class LogRecovery {
     }
 
     /// Reads all segments, and removes an incomplete last write.
-    void run() throws IOException {
+    ///
+    /// @param isNew was the only segment created a moment ago? Then its zeros are not read
+    void run(boolean isNew) throws IOException {
         var names = new ArrayList<>(disk.list().stream().filter(Segment::isName).toList());
         names.removeIf(name -> Segment.isNameBefore(name, base.segment()));
         for (var i = 0; i < names.size(); i++) {
@@ -78,22 +80,23 @@ final class LogRecovery {
                 throw damage(Segment.name(base.segment() + i), 0, "the segment is missing");
             }
         }
-        read(base.segment() + names.size() - 1);
+        read(base.segment() + names.size() - 1, isNew);
     }
 
-    private void read(long last) throws IOException {
+    private void read(long last, boolean isNew) throws IOException {
         for (var number = base.segment(); ; number++) {
             if (number > last) {
                 throw damage(Segment.name(number), 0, "the segment is missing");
             }
             var scan = new SegmentScan(open(number));
-            for (var frame = scan.next(); frame != null; frame = scan.next()) {
+            for (var frame = isNew ? null : scan.next(); frame != null; frame = scan.next()) {
                 accept(scan, frame);
             }
             if (scan.ending() != SegmentScan.Ending.SEALED) {
                 checkBase(scan);
                 takeBackUnfinishedRoll(scan, number + 1, last);
                 cut(scan);
+                segments.last().reopenToAppend(disk);
                 return;
             }
         }

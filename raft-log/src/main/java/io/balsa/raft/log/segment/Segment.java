@@ -15,7 +15,7 @@ final class Segment {
     private static final String SUFFIX = ".log";
 
     private final SegmentHeader header;
-    private final DiskFile file;
+    private DiskFile file;
     private int end = SegmentHeader.BYTES;
     private int chain;
     private int readers;
@@ -71,6 +71,12 @@ final class Segment {
     void advance(int bytes, int chain) {
         end += bytes;
         this.chain = chain;
+    }
+
+    /// The log goes on in this segment, which has only zeros after its end. Call it before anybody
+    /// else reads.
+    void reopenToAppend(Disk disk) throws IOException {
+        file = disk.reopenToAppend(file, end);
     }
 
     /// A read begins: the file must stay open.

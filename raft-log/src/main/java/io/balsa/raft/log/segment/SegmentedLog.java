@@ -92,13 +92,14 @@ public final class SegmentedLog implements LogStore {
         BallotFile ballots = null;
         LogBaseFile bases = null;
         try {
-            if (!BallotFile.exists(disk)) {
+            var isNew = !BallotFile.exists(disk);
+            if (isNew) {
                 create(disk, segmentBytes);
             }
             ballots = BallotFile.open(disk);
             bases = LogBaseFile.open(disk);
             var log = new LogRecovery(disk, bases.base(), segments);
-            log.run();
+            log.run(isNew);
             if (ballots.mend()) {
                 log.repairs().add("ballot: wrote one copy again from the other");
             }

@@ -62,6 +62,28 @@ class DirectFileTest {
         assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
     }
 
+    /// As after a restart: what is in the last page is only known to the disk.
+    @Test
+    void goesOnInTheMiddleOfAPageWhenItIsOpenedAgain() throws IOException {
+        var random = new SplittableRandom(1);
+        var model = new byte[BYTES];
+        var end = PAGE + 5 * SLOT;
+        try (var file = create(BYTES)) {
+            write(file, model, 0, bytes(random, end));
+        }
+        var cached = disk.open("file");
+        assertThat(read(cached, 0, BYTES)).isEqualTo(model);
+
+        try (var file = disk.reopenToAppend(cached, end)) {
+            assertThat(file).isInstanceOf(DirectFile.class);
+            write(file, model, end, bytes(random, SLOT));
+            write(file, model, end + SLOT, bytes(random, 2 * PAGE));
+            assertThat(read(file, 0, BYTES)).isEqualTo(model);
+        }
+
+        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+    }
+
     /// As a log does it: each at a slot, with what was written and what was not beside it.
     @Test
     void holdsWhatWasWrittenInPlaceAtEverySlotOfAPage() throws IOException {
