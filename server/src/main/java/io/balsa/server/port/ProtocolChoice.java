@@ -140,6 +140,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
                 return;
             }
             context.pipeline().addAfter(context.name(), null, plaintext.newHandler(grpc));
+            context.pipeline().addAfter(context.name(), null, new WriteCoalescer());
             var connection = new GrpcConnection(context.executor(), limits, memory);
             var inputs = new InputMemory(context.channel(), memory.inputs(), this::onInputsFull);
             grpc.setCumulator(inputs);
