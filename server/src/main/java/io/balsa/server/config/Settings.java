@@ -1,5 +1,6 @@
 package io.balsa.server.config;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
@@ -69,7 +70,7 @@ final class Settings {
                         ? TextNode.valueOf(override.get())
                         : find(key, JsonNode::isTextual, "text in quotes");
         var text = value == null ? otherwise : value.textValue();
-        tell(key, TextNode.valueOf(text).toString());
+        tell(key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
         return text;
     }
 

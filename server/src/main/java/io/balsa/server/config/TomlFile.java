@@ -16,8 +16,6 @@ import java.util.Map;
 ///
 /// @param name the file's name in messages
 record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
-    private static final TomlMapper TOML = new TomlMapper();
-
     /// No file, so everything has its default.
     static final TomlFile NONE = new TomlFile("configuration", Map.of(), TomlLines.of(""));
 
@@ -25,7 +23,7 @@ record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
     static TomlFile parse(String name, String text) throws ConfigException {
         var values = new LinkedHashMap<String, JsonNode>();
         try {
-            flatten("", TOML.readTree(text), values);
+            flatten("", new TomlMapper().readTree(text), values);
         } catch (JsonProcessingException broken) {
             var line = broken.getLocation() == null ? 0 : broken.getLocation().getLineNr();
             var place = line > 0 ? name + ":" + line : name;

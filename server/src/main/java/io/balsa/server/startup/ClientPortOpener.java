@@ -1,5 +1,10 @@
 package io.balsa.server.startup;
 
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.server.http.Json;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.Address;
@@ -95,6 +100,20 @@ final class ClientPortOpener {
         this.failure = failure;
         this.clientAddress = new AtomicReference<>(config.http().listen());
         this.urls = new ClientUrls(config, peerPort, clientAddress::get);
+    }
+
+    /// Loads what only clients need, while the rest of the member starts. Wait for it before
+    /// [#open]: two threads that initialize the same classes can wait for each other.
+    static CompletableFuture<Void> loadLibraries() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    var _ = Json.response(200, _ -> {});
+                    var _ = PutRequest.getDescriptor();
+                    var _ = KVGrpc.getServiceDescriptor();
+                    var _ = AuthGrpc.getServiceDescriptor();
+                    var _ = AdminServiceGrpc.getServiceDescriptor();
+                },
+                Thread.ofPlatform().daemon().name("load-libraries")::start);
     }
 
     /// What clients can reach.

@@ -88,6 +88,7 @@ public final class StartupSequence {
     }
 
     public OpenedMember open() throws StartException {
+        var loading = ClientPortOpener.loadLibraries();
         var disks = StorageOpener.open(config, parts);
         var metrics = parts.keep(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
@@ -118,6 +119,7 @@ public final class StartupSequence {
         var services =
                 new MemberServices(
                         store, group, watches, leases, metrics, disk, readiness, tracing);
+        loading.join();
         var clients = openForClients(services, peerPort, clock);
         return new OpenedMember(
                 node, transport, clients.services(), clients.address(), peerAddress);
