@@ -13,7 +13,6 @@ import io.balsa.kv.store.Command.RevokeLease;
 import io.balsa.kv.store.Command.SetQuota;
 import io.balsa.kv.store.KvResult.AuthResult;
 import io.balsa.kv.store.KvResult.CompactResult;
-import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvResult.SettingResult;
 import io.balsa.kv.store.auth.AuthChange;
@@ -364,13 +363,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     ///
     /// @param changesMax the largest number of changes, at most [#HISTORY_MAX]
     public KvResult history(Bytes key, int changesMax, WorkLimits limits) {
-        var changes = store.history(key, changesMax + 1);
-        var more = changes.size() > changesMax;
-        var some = more ? changes.subList(0, changesMax) : changes;
-        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.answerBytesMax()) {
-            return new Rejected(revision(), Problem.ANSWER_TOO_LARGE);
-        }
-        return new RangeResult(revision(), some, more, some.size());
+        return QueryExecution.history(store, key, changesMax, limits);
     }
 
     /// The users and roles. Any thread may ask.

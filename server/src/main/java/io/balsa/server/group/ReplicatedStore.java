@@ -25,6 +25,7 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RequestOptions;
 import io.balsa.server.group.RequestFailure.Outcome;
+import io.balsa.server.group.RequestListener.Access;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -53,33 +54,16 @@ public final class ReplicatedStore {
     private final KvStore store;
     private final RequestValidation validation;
     private final Workers workers;
-    private final Listener listener;
+    private final RequestListener listener;
     private final Options options;
     private final UnaryOperator<RequestFailure> explanation;
     private final RestartedState restarted;
-
-    /// The kinds of requests.
-    public enum Access {
-        READ,
-        /// A put or a transaction.
-        WRITE,
-        DELETE
-    }
-
-    /// Is told the result of each request.
-    @FunctionalInterface
-    public interface Listener {
-        /// Must be fast.
-        ///
-        /// @param isAnswered false if it failed or was refused
-        void onEnd(Access access, boolean isAnswered);
-    }
 
     /// The store of a member.
     public ReplicatedStore(
             Replica replica,
             RequestValidation validation,
-            Listener listener,
+            RequestListener listener,
             RequestDeadlines deadlines,
             DeletionLimit deletions) {
         this(
@@ -93,7 +77,7 @@ public final class ReplicatedStore {
     private ReplicatedStore(
             Replica replica,
             RequestValidation validation,
-            Listener listener,
+            RequestListener listener,
             Workers workers,
             Options options) {
         this.node = replica.node;

@@ -14,7 +14,8 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.backup.ScheduledBackups;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.ReplicatedStore.Access;
+import io.balsa.server.group.RequestListener;
+import io.balsa.server.group.RequestListener.Access;
 import io.balsa.server.http.HttpRoutes;
 import io.balsa.server.port.CallCounts;
 import io.balsa.server.watch.WatchStatistics;
@@ -73,7 +74,7 @@ public final class ServerMetrics implements AutoCloseable {
     }
 
     /// Measures requests to the store.
-    public ReplicatedStore.Listener storeListener() {
+    public RequestListener storeListener() {
         return storeMeters;
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.server.metrics;
 
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.ReplicatedStore.Access;
+import io.balsa.server.group.RequestListener;
+import io.balsa.server.group.RequestListener.Access;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -10,7 +10,7 @@ import java.util.Map;
 
 /// `storage_reads_total`, `storage_writes_total` and `storage_deletes_total`, by `status`: requests
 /// of this member's clients over all protocols.
-final class StoreMeters implements ReplicatedStore.Listener {
+final class StoreMeters implements RequestListener {
     private final Map<Access, Counter> successes;
     private final Map<Access, Counter> errors;
 

@@ -1,6 +1,9 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.kv.store.Operation;
@@ -36,6 +39,17 @@ public final class QueryExecution {
         var result = new QueryExecution(view, budget).run(query);
         var problem = budget.problem();
         return problem == null ? result : new Rejected(view.revision(), problem);
+    }
+
+    /// The latest changes of a key: see [io.balsa.kv.store.KvStore#history].
+    public static KvResult history(MvccStore store, Bytes key, int changesMax, WorkLimits limits) {
+        var changes = store.history(key, changesMax + 1);
+        var more = changes.size() > changesMax;
+        var some = more ? changes.subList(0, changesMax) : changes;
+        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.answerBytesMax()) {
+            return new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE);
+        }
+        return new RangeResult(store.revision(), some, more, some.size());
     }
 
     /// Does a query look at few keys, whichever branches it takes? Cheap.
