@@ -3,6 +3,8 @@
 #   - the disk of the leader does not answer (fsfreeze): another member leads, and takes writes
 #   - the disk of the next leader is full: again another one leads
 #   - each says what it has, and takes part again by itself
+#   - while a member merges its snapshot, its disk hangs, is too small for the merge, and turns read-only.
+#     Only the last ends it, with the reason; started again, it has everything. MERGES=no leaves this out
 #   - a member that may open 300 files outlives 600 idle connections
 #
 # The disks are files with a file system in them, which needs root on Linux and loop devices; without
@@ -14,6 +16,9 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/../scripts/cluster.sh"
 
 disk_mebibytes=64
+# For merges: a store of 24 MiB, which is large enough for deltas.
+merge_disk_mebibytes=768
+merge_keys=60
 # RocksDB has larger files, and its log keeps 128 MiB free.
 [[ ${BALSA_STORAGE_LOG:-}${BALSA_STORAGE_ENGINE:-} != *rocksdb* ]] || disk_mebibytes=384
 idle_connections=600
@@ -36,7 +41,7 @@ obstacle() {
   local tool
   [ "$(uname)" = Linux ] || { echo 'this is not Linux'; return; }
   [ "$(id -u)" = 0 ] || { echo 'you are not root'; return; }
-  for tool in fsfreeze mkfs.ext4 mount umount; do
+  for tool in fsfreeze mkfs.ext4 e2fsck fallocate findmnt mount umount; do
     command -v "$tool" >/dev/null || { echo "there is no $tool"; return; }
   done
   mkdir -p "$folder/member-1"
@@ -45,8 +50,9 @@ obstacle() {
 
 make_disk() {
   mkdir -p "$folder/member-$1"
+  rm -f "$folder/disk-$1"
   truncate -s "${disk_mebibytes}M" "$folder/disk-$1"
-  mkfs.ext4 -q -F -m 0 "$folder/disk-$1"
+  mkfs.ext4 -q -F -m 0 -e remount-ro "$folder/disk-$1"
   mount -o loop "$folder/disk-$1" "$folder/member-$1"
   rmdir "$folder/member-$1/lost+found" # A member begins in an empty folder.
 }
@@ -64,6 +70,30 @@ thaw() {
 fill() {
   dd if=/dev/zero of="$folder/member-$1/ballast" bs=64k status=none 2>/dev/null || true
   printf '   the disk of member %s is full\n' "$1"
+}
+
+# Leaves room for the log, but not for another copy of the store.
+nearly_fill() {
+  local free
+  free=$(df --output=avail -B 1 "$folder/member-$1" | tail -n 1)
+  fallocate -l $((free - 8000000)) "$folder/member-$1/ballast"
+  printf '   the disk of member %s has 8 MB left\n' "$1"
+}
+
+# As Linux does when it finds an error on a disk.
+make_read_only() {
+  local device
+  device=$(findmnt --noheadings --output SOURCE "$folder/member-$1")
+  echo 'a test' >"/sys/fs/ext4/${device##*/}/trigger_fs_error"
+  printf '   the disk of member %s is read-only\n' "$1"
+}
+
+mend_disk() {
+  umount "$folder/member-$1"
+  e2fsck -f -y "$folder/disk-$1" >/dev/null 2>&1 || [ $? -le 2 ]
+  mount -o loop "$folder/disk-$1" "$folder/member-$1"
+  rmdir "$folder/member-$1/lost+found" 2>/dev/null || true
+  printf '   the disk of member %s is checked and mounted again\n' "$1"
 }
 
 # Nothing that hangs outlives the script: a frozen disk would hold its member for ever.
@@ -95,7 +125,7 @@ stop_all() {
 start_group() {
   local id
   for id in 1 2 3; do
-    start_founder "$id" "${options[@]}"
+    start_founder "$id" "${options[@]}" "$@"
   done
   await 'the members agree on a leader' agree_on_a_leader
   await 'a write is taken' write_through "$leader" first
@@ -195,6 +225,129 @@ is_silent() {
   [ "$status" = none ]
 }
 
+# --- merges under way
+
+# A snapshot after a few writes, and a merge after each delta.
+merging=(--set snapshot.entries_max=20 --set snapshot.max_delta_chain=1)
+
+# Fills the store, and then writes a small key again and again until the script ends.
+start_merging_group() {
+  local id
+  disk_mebibytes=$merge_disk_mebibytes
+  for id in 1 2 3; do
+    make_disk "$id"
+    : >"$folder/member-$id.log"
+  done
+  start_group "${merging[@]}"
+  head -c 400000 /dev/urandom >"$folder/large"
+  await 'the store is filled' fill_store
+  (
+    exec 9>&-
+    for ((turn = 0; turn < 10000; turn++)); do
+      [ -d "$folder" ] && [ ! -e "$folder/enough" ] || break
+      ask $((turn % 3 + 1)) /kv/small --data "$turn" --max-time 0.3
+      sleep 0.03
+    done
+  ) &
+  writer=$!
+  for id in 1 2 3; do
+    await "member $id merges its snapshot" has_merged_since "$id" 0
+  done
+}
+
+fill_store() {
+  local key
+  for key in $(seq "$merge_keys"); do
+    answers "$leader" "/kv/large-$key" 200 '' --data-binary "@$folder/large" || return 1
+  done
+}
+
+merges() {
+  grep -c 'merged the newest snapshot' "$folder/member-$1.log" || true
+}
+
+has_merged_since() {
+  [ "$(merges "$1")" -gt "$2" ]
+}
+
+# Stops a member in the middle of a merge: a condition for await. A delta is much smaller.
+is_stopped_in_a_merge() {
+  local draft=$folder/member-$1/snapshots/snapshot.draft until=$((SECONDS + 2))
+  while [ "$SECONDS" -lt "$until" ]; do
+    if [ -s "$draft" ]; then
+      kill -STOP "${pids[$1]}"
+      [ "$(stat -c %s "$draft" 2>/dev/null || echo 0)" -lt 1000000 ] || return 0
+      kill -CONT "${pids[$1]}"
+    fi
+    sleep 0.002
+  done
+  return 1
+}
+
+# during_a_merge ID FAULT
+during_a_merge() {
+  await "member $1 is in the middle of a merge" is_stopped_in_a_merge "$1"
+  "$2" "$1"
+  kill -CONT "${pids[$1]}"
+}
+
+# has_everything ID VALUE
+has_everything() {
+  await "member $1 has what was written meanwhile" answers "$1" /kv/key 200 "$(encoded "$2")"
+  await "member $1 has all large values" answers "$1" /v3/kv/range 200 "\"count\":\"$merge_keys\"" \
+    --data "{\"key\":\"$(encoded large-)\",\"range_end\":\"$(encoded large.)\",\"count_only\":true}"
+  await "member $1 merges again" has_merged_since "$1" "$(merges "$1")"
+}
+
+hang_in_a_merge() {
+  step 'The disk of the leader stops answering while it merges'
+  await 'the members agree on a leader' agree_on_a_leader
+  local ill=$leader
+  during_a_merge "$ill" freeze
+  others_go_on "$ill" fifth
+  thaw "$ill"
+  has_everything "$ill" fifth
+}
+
+fill_in_a_merge() {
+  step 'The disk of a follower fills up while it merges'
+  await 'the members agree on a leader' agree_on_a_leader
+  local ill=$((leader % 3 + 1))
+  during_a_merge "$ill" nearly_fill
+  await "member $ill has logged it" is_logged "$ill" 'MERGE_UNKNOWN.*disk is full'
+  await 'a write is taken' write_through "$leader" sixth
+  rm "$folder/member-$ill/ballast"
+  has_everything "$ill" sixth
+}
+
+lose_a_disk_in_a_merge() {
+  step 'The disk of the leader turns read-only while it merges'
+  await 'the members agree on a leader' agree_on_a_leader
+  local ill=$leader process=${pids[$leader]} code=0
+  during_a_merge "$ill" make_read_only
+  await "member $ill ends" has_ended "$ill"
+  wait "$process" || code=$?
+  unset "pids[$ill]"
+  if [ "$code" = 1 ] && is_logged "$ill" 'had to stop.*\(Read-only file system\|Input/output error\)'; then
+    ok "member $ill has said why"
+  else
+    wrong "member $ill has ended with $code: $(last_words "$ill")"
+  fi
+  others_go_on "$ill" seventh
+  mend_disk "$ill"
+  start_founder "$ill" "${options[@]}" "${merging[@]}"
+  has_everything "$ill" seventh
+}
+
+# A condition for await, which would give up on a member that has ended.
+has_ended() {
+  local until=$((SECONDS + deadline_seconds))
+  while is_running "$1"; do
+    [ "$SECONDS" -lt "$until" ] || return 1
+    sleep "$look_seconds"
+  done
+}
+
 # --- file descriptors
 
 # Starts member 1 anew, alone, where a process may open few files.
@@ -250,6 +403,16 @@ else
   lose_a_disk_that_hangs
   lose_a_full_disk
   end_while_a_disk_hangs
+  stop_all
+  pids=()
+fi
+if [ -z "$why_not" ] && [ "${MERGES:-yes}" = yes ]; then
+  start_merging_group
+  hang_in_a_merge
+  fill_in_a_merge
+  lose_a_disk_in_a_merge
+  touch "$folder/enough"
+  wait "$writer"
   stop_all
   pids=()
 fi

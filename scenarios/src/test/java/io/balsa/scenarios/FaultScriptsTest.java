@@ -19,6 +19,7 @@ class FaultScriptsTest {
     /// Longer timeouts, because the defaults of the scripts are for an idle machine.
     private static final Map<String, String> PATIENT =
             Map.of(
+                    "MERGES", "no", // To catch one under way, the machine must not be busy.
                     "ELECTION_MILLIS", "2000",
                     "HANDOVER_SECONDS_MAX", "60",
                     "HONEST_SECONDS_MAX", "15");
