@@ -38,12 +38,13 @@ done
 
 sleep 5 # The machine is not idle while the member starts.
 
-names=('balsa --version' 'etcdctl version' 'balsa get' 'etcdctl get' 'balsa put' 'etcdctl put')
+names=('balsa --version' 'etcdctl version' 'balsa get' 'balsa get --prefix' 'etcdctl get' 'balsa put' 'etcdctl put')
 run() {
   case $1 in
     'balsa --version') "$balsa" --version ;;
     'etcdctl version') etcdctl version ;;
     'balsa get') "$balsa" get --endpoints "$address" key ;;
+    'balsa get --prefix') "$balsa" get --endpoints "$address" --prefix key ;;
     'etcdctl get') etcdctl --endpoints "$address" get key ;;
     'balsa put') "$balsa" put --endpoints "$address" key value ;;
     'etcdctl put') etcdctl --endpoints "$address" put key value ;;
@@ -63,8 +64,8 @@ least_and_median() {
 }
 
 echo "$(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg), $rounds rounds, ms"
-printf '%-16s %13s   %13s\n' '' 'least, median' 'CPU'
+printf '%-18s %13s   %13s\n' '' 'least, median' 'CPU'
 for name in "${names[@]}"; do
-  printf '%-16s %s   %s\n' "$name" "$(awk '{print $1}' "$data/$name" | least_and_median)" \
+  printf '%-18s %s   %s\n' "$name" "$(awk '{print $1}' "$data/$name" | least_and_median)" \
     "$(awk '{print $2 + $3}' "$data/$name" | least_and_median)"
 done
