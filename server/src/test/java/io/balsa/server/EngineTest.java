@@ -9,9 +9,13 @@ import io.balsa.raft.core.LogTrust;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
+import io.balsa.wire.etcd.TxnRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +28,11 @@ import java.util.Map;
 /// Members with their pairs in memory and in RocksDB are one group.
 class EngineTest {
     private static final int KEYS = 60;
+    private static final ByteString LARGE = ByteString.copyFrom(new byte[1 << 19]);
+
+    /// More than a hundredth of the heap.
+    private static final long LARGE_PAIRS =
+            Runtime.getRuntime().maxMemory() / 100 / LARGE.size() + 1;
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -87,28 +96,59 @@ class EngineTest {
         return keys(server).range(all.build()).toBuilder().clearHeader().build();
     }
 
+    /// A member with pairs in RocksDB that take more than its history may. Their keys begin with a,
+    /// and belong to the lease 7.
+    private Server withMoreThanItsHistoryHolds() throws Exception {
+        var server =
+                members.alone(
+                        Map.of(
+                                "storage.engine",
+                                "rocksdb",
+                                "history.heap_percent",
+                                "1",
+                                "limits.txn_operations_max",
+                                "10000"));
+        var channel = members.channel(server);
+        var grant = LeaseGrantRequest.newBuilder().setID(7).setTTL(3_600).build();
+        var _ = LeaseGrpc.newBlockingStub(channel).leaseGrant(grant);
+        var put = PutRequest.newBuilder().setValue(LARGE).setLease(7);
+        for (var i = 0; i < LARGE_PAIRS; i++) {
+            put.setKey(ByteString.copyFromUtf8("a" + i));
+            var _ = KVGrpc.newBlockingStub(channel).put(put.build());
+        }
+        return server;
+    }
+
     @Test
     void refusesADeletionThatWouldNotFitIntoTheHeap() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
-        settings.put("storage.engine", "rocksdb");
-        settings.put("history.heap_percent", "1");
-        var server = members.start(settings);
-        TestMembers.awaitLeader(server);
-        var keys = keys(server);
-        var value = ByteString.copyFrom(new byte[1 << 19]);
-        for (var i = Runtime.getRuntime().maxMemory() / 100 / value.size(); i >= 0; i--) {
-            keys.put(
-                    PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("a" + i))
-                            .setValue(value)
-                            .build());
-        }
+        var keys = keys(withMoreThanItsHistoryHolds());
         var range = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
         var all = range.setRangeEnd(ByteString.copyFromUtf8("b")).build();
         var one = range.setRangeEnd(ByteString.copyFromUtf8("a1")).build();
+        var oneByOne = TxnRequest.newBuilder();
+        for (var i = 0; i < LARGE_PAIRS; i++) {
+            var key = ByteString.copyFromUtf8("a" + i);
+            if (i % 2 == 0) {
+                oneByOne.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(key);
+            } else {
+                oneByOne.addSuccessBuilder().getRequestPutBuilder().setKey(key);
+            }
+        }
 
         assertThatThrownBy(() -> keys.deleteRange(all))
                 .hasMessageContaining("delete smaller ranges");
+        assertThatThrownBy(() -> keys.txn(oneByOne.build()))
+                .hasMessageContaining("delete smaller ranges");
         assertThat(keys.deleteRange(one).getDeleted()).isEqualTo(1);
+    }
+
+    @Test
+    void endsALeaseWhosePairsTakeMoreThanOneRequestMayDelete() throws Exception {
+        var server = withMoreThanItsHistoryHolds();
+        var leases = LeaseGrpc.newBlockingStub(members.channel(server));
+
+        var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(7).build());
+
+        assertThat(all(server).getCount()).isZero();
     }
 }

@@ -35,7 +35,8 @@ public sealed interface Command {
     record GrantLease(long id, long ttlMillis) implements Command {}
 
     /// Ends a lease and deletes its keys, which is one revision. Of very many keys, only the first
-    /// ones are deleted, and the command must be repeated: see [KvStore#ENDED_KEYS_MAX].
+    /// ones are deleted, and the command must be repeated: see [KvStore#ENDED_KEYS_MAX] and
+    /// [Lease#ENDED_BYTES_MAX].
     record RevokeLease(long id) implements Command {}
 
     /// Gives leases their full time again.

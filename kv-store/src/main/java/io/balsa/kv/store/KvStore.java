@@ -58,12 +58,15 @@ import java.util.List;
 /// Not thread-safe: use one thread at a time, for commands and reads.
 public final class KvStore implements StateMachine<LazyResult> {
     /// The newest commands and snapshots that this program understands. Version 1 has
-    /// [Command.RefusePuts], version 2 has deltas in snapshots. Add one whenever older programs
-    /// could not follow, and use what is new only once the group has this [#version].
-    public static final int VERSION = 2;
+    /// [Command.RefusePuts], for the others see below. Add one whenever older programs could not
+    /// follow, and use what is new only once the group has this [#version].
+    public static final int VERSION = 3;
 
     /// The version from which on snapshots may hold deltas.
     public static final int DELTA_VERSION = 2;
+
+    /// The version from which on [Lease#ENDED_BYTES_MAX] holds.
+    public static final int ENDED_BYTES_VERSION = 3;
 
     /// The revision of an empty store. The first write creates the next one.
     public static final long FIRST_REVISION = 1;
@@ -117,7 +120,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     private KvStore(SessionLimits sessionLimits, int endedKeysMax, OrderedStore latest) {
         this.store = new MvccStore(latest);
         this.sessions = new Sessions(sessionLimits);
-        this.leaseCommands = new LeaseCommands(store, endedKeysMax);
+        this.leaseCommands = new LeaseCommands(store, endedKeysMax, this::version);
     }
 
     /// Applies a command that [CommandFormat] encoded. Invalid bytes change nothing, and the answer
@@ -410,6 +413,11 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// About how much memory a compaction can free.
     public long historyBytes() {
         return store.historyBytes();
+    }
+
+    /// No pair that is not in the heap has more bytes. Any thread can ask.
+    public long largestPairOnDisk() {
+        return store.latest().largestPairOnDisk();
     }
 
     /// The changes of each revision. Any thread can read them.

@@ -9,6 +9,11 @@ package io.balsa.kv.store;
 /// @param renewals grows with each renewal, and is larger than that of any earlier lease with the
 ///   same id
 public record Lease(long id, long ttlMillis, long remainingMillis, long renewals) {
+    /// The ends of leases delete no further key with one command once they have deleted so many
+    /// bytes. These stay in the heap until they are compacted. Part of the format: must be the same
+    /// on every member, forever.
+    public static final long ENDED_BYTES_MAX = 16 << 20;
+
     /// A new lease.
     ///
     /// @param index of the entry in the log that grants it

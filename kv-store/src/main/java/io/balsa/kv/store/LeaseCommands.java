@@ -8,16 +8,20 @@ import io.balsa.kv.store.mvcc.MvccStore;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /// Carries out the commands for leases that have no [KvStore#problem].
 final class LeaseCommands {
     private final MvccStore store;
     private final int endedKeysMax;
+    private final IntSupplier version;
 
     /// @param endedKeysMax see [KvStore#ENDED_KEYS_MAX]
-    LeaseCommands(MvccStore store, int endedKeysMax) {
+    /// @param version that of the group
+    LeaseCommands(MvccStore store, int endedKeysMax, IntSupplier version) {
         this.store = store;
         this.endedKeysMax = endedKeysMax;
+        this.version = version;
     }
 
     KvResult grant(long id, long ttlMillis, long index) {
@@ -27,16 +31,25 @@ final class LeaseCommands {
 
     KvResult revoke(long id) {
         var lease = requireNonNull(store.leases().get(id));
-        end(lease, endedKeysMax);
+        new Ending().end(lease);
         var ttlMillis = store.leases().get(id) == null ? 0 : lease.ttlMillis();
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
-    /// Returns how many keys were deleted.
-    private int end(Lease lease, int keysMax) {
-        var deleted = store.revoke(lease, keysMax);
-        store.commit();
-        return deleted;
+    /// The ends of leases in one command, which share its limits.
+    private final class Ending {
+        private int keysLeft = endedKeysMax;
+        private long bytesLeft =
+                version.getAsInt() < KvStore.ENDED_BYTES_VERSION
+                        ? Long.MAX_VALUE
+                        : Lease.ENDED_BYTES_MAX;
+
+        void end(Lease lease) {
+            var before = store.latest().bytes();
+            keysLeft -= store.revoke(lease, keysLeft, bytesLeft);
+            bytesLeft -= before - store.latest().bytes();
+            store.commit();
+        }
     }
 
     KvResult renew(List<Long> ids) {
@@ -54,14 +67,14 @@ final class LeaseCommands {
     }
 
     KvResult checkpoint(List<Remaining> times) {
-        var keysMax = endedKeysMax;
+        var ending = new Ending();
         for (var time : times) {
             var lease = store.leases().get(time.id());
             if (lease == null || lease.renewals() != time.renewals()) {
                 continue;
             }
             if (time.millis() <= 0) {
-                keysMax -= end(lease, keysMax);
+                ending.end(lease);
             } else if (!lease.hasEnded()) {
                 store.leases().set(lease.withRemaining(time.millis()));
             }

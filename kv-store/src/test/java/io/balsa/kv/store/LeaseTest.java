@@ -15,6 +15,8 @@ import io.balsa.kv.store.command.CommandFormat;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -228,6 +230,27 @@ class LeaseTest {
         assertThat(several.apply(CommandFormat.encode(new RevokeLease(7))))
                 .isEqualTo(new LeaseResult(6, List.of(0L)));
         assertThat(several.keys(RangeQuery.of(KeyRange.ALL))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, ''", "3, d e"})
+    void theEndsOfLeasesWithLargeValuesTakeSeveralStepsOnceAllMembersKnowThat(
+            int version, String left) {
+        apply(new Command.RaiseVersion(version));
+        apply(new GrantLease(7, TTL));
+        apply(new GrantLease(8, TTL));
+        var third = Bytes.owning(new byte[(int) Lease.ENDED_BYTES_MAX / 3]);
+        for (var key : List.of("a", "b", "c", "d", "e")) {
+            log.apply(new Put(Bytes.of(key), third, key.compareTo("c") < 0 ? 7L : 8L, false));
+        }
+        var ends = new CheckpointLeases(List.of(new Remaining(7, 2, 0), new Remaining(8, 3, 0)));
+
+        apply(ends);
+        assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo(left);
+
+        apply(ends);
+        assertThat(store.extent().keys()).isZero();
+        assertThat(store.lease(8)).isNull();
     }
 
     @Test

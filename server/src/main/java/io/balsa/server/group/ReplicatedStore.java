@@ -164,21 +164,23 @@ public final class ReplicatedStore {
         }
         var execute = new Command.Execute(command, own, validation.limits().work());
         var trace = options.followed.begin(); // While this thread knows the request.
-        var answer = ifPermitted(execute, named -> ifPossible(execute, named, trace, kind));
+        var answer =
+                ifPermitted(
+                        execute,
+                        named -> ifPossible(execute, () -> propose(encode(named, trace), kind)));
         return trace == null ? answer : answer.whenComplete((_, failure) -> trace.end(failure));
     }
 
-    /// Proposes `named`, which is `execute` in the name of its caller, unless it is refused.
+    private static ByteBuffer encode(Command command, WriteTracer.@Nullable Write trace) {
+        var plain = CommandFormat.encode(command);
+        return trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
+    }
+
+    /// Calls `write` unless the store would refuse the command, or has no memory for it.
     private CompletableFuture<StoreAnswer> ifPossible(
-            Command.Execute execute,
-            Command named,
-            WriteTracer.@Nullable Write trace,
-            RetryingRequest.Kind kind) {
-        var plain = CommandFormat.encode(named);
-        var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
-        Supplier<CompletableFuture<StoreAnswer>> write = () -> propose(bytes, kind);
-        return new EarlyRefusal(this, execute)
-                .orElse(() -> workers.deletions.ifWithin(this, execute.operation(), write));
+            Command command, Supplier<CompletableFuture<StoreAnswer>> write) {
+        return new EarlyRefusal(this, command)
+                .orElse(() -> workers.deletions.ifWithin(this, command, write));
     }
 
     /// Goes on with a command in the name of its caller. Nothing enters the log if he may not carry
@@ -279,8 +281,12 @@ public final class ReplicatedStore {
 
     /// Carries out a command that depends on what the leader of `term` knows. It is tried once.
     public CompletableFuture<StoreAnswer> executeInTerm(Command command, long term) {
-        return node.propose(CommandFormat.encode(command), ENCODED_FOR_IT.inTerm(term))
-                .thenApply(applied -> new StoreAnswer(applied.id(), applied.result().result()));
+        Supplier<CompletableFuture<StoreAnswer>> write =
+                () ->
+                        node.propose(CommandFormat.encode(command), ENCODED_FOR_IT.inTerm(term))
+                                .thenApply(
+                                        done -> new StoreAnswer(done.id(), done.result().result()));
+        return workers.deletions.ifWithin(this, command, write);
     }
 
     /// Carries out a command that is no operation of a client, such as those for leases.
@@ -289,14 +295,16 @@ public final class ReplicatedStore {
         var isRepeatable = command instanceof RenewLeases;
         var kind =
                 isRepeatable ? RetryingRequest.Kind.DEDUPLICATED_WRITE : RetryingRequest.Kind.WRITE;
-        var refusal = new EarlyRefusal(this, command);
         return AuditLog.follow(
                 isRepeatable ? Level.DEBUG : Level.INFO,
                 options.caller,
                 command,
                 ifPermitted(
                         command,
-                        named -> refusal.orElse(() -> propose(CommandFormat.encode(named), kind))));
+                        named ->
+                                ifPossible(
+                                        command,
+                                        () -> propose(CommandFormat.encode(named), kind))));
     }
 
     private CompletableFuture<StoreAnswer> propose(ByteBuffer bytes, RetryingRequest.Kind kind) {

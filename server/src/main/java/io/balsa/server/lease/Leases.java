@@ -1,5 +1,6 @@
 package io.balsa.server.lease;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.Bytes;
@@ -13,6 +14,7 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.Authorization;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.group.FailureCategory;
+import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
@@ -37,6 +39,9 @@ public final class Leases {
 
     /// So many leases, or keys of a lease, can be listed without a noticeable delay for others.
     public static final int FEW = 1_000;
+
+    /// The pause before the next step of a revocation, if there was no memory for it.
+    private static final long STEP_DELAY_MILLIS = 50;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -135,12 +140,24 @@ public final class Leases {
     /// lease may be gone before the next one.
     private CompletableFuture<StoreAnswer> finish(long id, StoreAnswer last) {
         return last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0
-                ? store.execute(new RevokeLease(id))
+                ? nextStep(id)
                         .thenCompose(next ->
                                 next.result() instanceof Rejected(var revision, _)
                                         ? CompletableFuture.completedFuture(gone(next, revision))
                                         : finish(id, next))
                 : CompletableFuture.completedFuture(last);
+    }
+
+    /// The lease has ended already, so its client is not told to try again.
+    private CompletableFuture<StoreAnswer> nextStep(long id) {
+        return store.execute(new RevokeLease(id))
+                .exceptionallyComposeAsync(
+                        failure ->
+                                FailureCauses.of(failure) instanceof RequestFailure known
+                                                && known.category() == FailureCategory.OVERLOADED
+                                        ? nextStep(id)
+                                        : CompletableFuture.failedFuture(failure),
+                        CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
     }
 
     private static StoreAnswer gone(StoreAnswer answer, long revision) {

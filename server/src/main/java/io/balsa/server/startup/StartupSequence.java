@@ -21,9 +21,9 @@ import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.etcd.WatchResponses;
 import io.balsa.server.group.AutomaticCompaction;
 import io.balsa.server.group.DeletionLimit;
-import io.balsa.server.group.DeltaSnapshots;
 import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupVersion;
+import io.balsa.server.group.LargeStoreVersion;
 import io.balsa.server.group.NotAMember;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.ReplicatedStore.Replica;
@@ -107,7 +107,7 @@ public final class StartupSequence {
         var store = tracing == null ? plain : plain.following(tracing.writes());
         metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
         metrics.bindSnapshots(disks.snapshots()::chain);
-        DeltaSnapshots.start(new GroupVersion(strict, transport::applicationVersion), clock);
+        LargeStoreVersion.start(new GroupVersion(strict, transport::applicationVersion), clock);
         maintain(strict, disks.cluster(), metrics, clock);
         var leases = Leases.start(strict, leaseClock, leaseLimits(), clock);
         var group = new GroupAdministration(node, deadlines);
@@ -164,7 +164,8 @@ public final class StartupSequence {
         var deletions =
                 config.storage().engine() == Engine.MEMORY
                         ? DeletionLimit.NONE
-                        : new DeletionLimit(config.history().bytes());
+                        : new DeletionLimit(
+                                config.history().bytes(), replica.store()::largestPairOnDisk);
         var validation = new RequestValidation(config.limits().requests());
         return new ReplicatedStore(
                 replica, validation, metrics.storeListener(), deadlines, deletions);

@@ -112,20 +112,26 @@ public final class MvccStore {
 
     /// Ends a lease, and deletes its first keys in order. It is removed with its last key.
     ///
+    /// @param bytesMax no further key is deleted after so many bytes
     /// @return how many keys were deleted
-    public int revoke(Lease lease, int keysMax) {
-        var keys = leases.keys(lease.id(), Bytes.EMPTY, keysMax);
-        for (var key : keys) {
+    public int revoke(Lease lease, int keysMax, long bytesMax) {
+        var before = latest.bytes();
+        var deleted = 0;
+        for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysMax)) {
+            if (before - latest.bytes() >= bytesMax) {
+                break;
+            }
             var old = requireNonNull(latest.get(key));
             latest.remove(key);
             add(KeyValue.deleted(key, revision + 1), old);
+            deleted++;
         }
         if (leases.keys(lease.id(), Bytes.EMPTY, 1).isEmpty()) {
             leases.remove(lease.id());
         } else {
             leases.set(lease.ended());
         }
-        return keys.size();
+        return deleted;
     }
 
     /// The pair after each change of a key since the last compaction, the latest first.

@@ -25,6 +25,9 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     private long bytes;
     private long digest;
 
+    /// Of all pairs so far, also those that are gone.
+    private volatile long largestPair;
+
     /// The present pairs, if somebody asked for them since the latest change.
     private @Nullable Moment frozen;
 
@@ -70,6 +73,11 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     }
 
     @Override
+    public long largestPairOnDisk() {
+        return largestPair;
+    }
+
+    @Override
     public long digest() {
         return digest;
     }
@@ -96,6 +104,9 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
         }
         size++;
         bytes += pair.bytes();
+        if (pair.bytes() > largestPair) {
+            largestPair = pair.bytes();
+        }
         digest += StateHash.of(pair);
         if (sections.isEmpty()) {
             sections.add(Section.beginningAt(Bytes.EMPTY));

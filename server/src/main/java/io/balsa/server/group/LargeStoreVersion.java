@@ -8,10 +8,10 @@ import io.balsa.raft.node.Consistency;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// On the leader: lets all members write snapshots as deltas, once the store is large enough for
-/// that to matter, and all members understand them. A group with a small store can go back to an
-/// older version of Balsa.
-public final class DeltaSnapshots {
+/// On the leader: raises the group's version to what a large store needs, once all members
+/// understand it: snapshots as deltas, and ends of leases in steps of limited size. A group with a
+/// small store can go back to an older version of Balsa.
+public final class LargeStoreVersion {
     private static final long PERIOD_SECONDS = 5;
     private static final long STORE_BYTES_MIN = 16 << 20;
 
@@ -22,7 +22,7 @@ public final class DeltaSnapshots {
     // Only used by tasks of the clock.
     private boolean isBusy;
 
-    private DeltaSnapshots(GroupVersion version, ScheduledExecutorService clock) {
+    private LargeStoreVersion(GroupVersion version, ScheduledExecutorService clock) {
         this.store = version.store();
         this.version = version;
         this.clock = clock;
@@ -30,8 +30,8 @@ public final class DeltaSnapshots {
 
     /// Starts the checks, which end when the clock stops.
     public static void start(GroupVersion version, ScheduledExecutorService clock) {
-        var deltas = new DeltaSnapshots(version, clock);
-        var _ = clock.scheduleWithFixedDelay(deltas::look, PERIOD_SECONDS, PERIOD_SECONDS, SECONDS);
+        var raise = new LargeStoreVersion(version, clock);
+        var _ = clock.scheduleWithFixedDelay(raise::look, PERIOD_SECONDS, PERIOD_SECONDS, SECONDS);
     }
 
     private void look() {
@@ -41,16 +41,16 @@ public final class DeltaSnapshots {
         }
         isBusy = true;
         var _ =
-                store.ask(DeltaSnapshots::isWanted, Consistency.LOCAL)
+                store.ask(LargeStoreVersion::isWanted, Consistency.LOCAL)
                         .thenCompose(isWanted ->
                                 isWanted
-                                        ? version.reach(KvStore.DELTA_VERSION)
+                                        ? version.reach(KvStore.ENDED_BYTES_VERSION)
                                         : CompletableFuture.completedFuture(null))
                         .whenCompleteAsync((_, _) -> isBusy = false, clock);
     }
 
     private static boolean isWanted(KvStore store) {
-        return store.version() < KvStore.DELTA_VERSION
+        return store.version() < KvStore.ENDED_BYTES_VERSION
                 && store.sizeBytes() + store.historyBytes() >= STORE_BYTES_MIN;
     }
 }
