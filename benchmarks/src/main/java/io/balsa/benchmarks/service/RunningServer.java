@@ -13,12 +13,16 @@ import io.balsa.wire.etcd.LeaseKeepAliveRequest;
 import io.balsa.wire.etcd.LeaseKeepAliveResponse;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 
@@ -29,10 +33,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /// A running server, used through etcd's API.
 final class RunningServer implements AutoCloseable {
@@ -105,9 +111,12 @@ final class RunningServer implements AutoCloseable {
         return events.sum();
     }
 
-    /// Writes keys in turns for this time, with a fixed number of writes in progress. Returns the
-    /// number of writes.
-    long write(List<String> keys, int inFlight, long nanos) throws InterruptedException {
+    /// Writes keys in turns for this time, with a fixed number of requests in progress. Returns the
+    /// number of keys written.
+    ///
+    /// @param together the keys of one request: a put for 1, and otherwise a transaction
+    long write(List<String> keys, int together, int inFlight, long nanos)
+            throws InterruptedException {
         var value = copyFromUtf8("v".repeat(100));
         var puts =
                 keys.stream()
@@ -117,33 +126,61 @@ final class RunningServer implements AutoCloseable {
                                         .setValue(value)
                                         .build())
                         .toList();
-        var writers =
-                new Writers(
-                        KVGrpc.newFutureStub(channel),
-                        puts,
-                        System.nanoTime() + nanos,
-                        new AtomicInteger(),
-                        new CountDownLatch(inFlight));
-        for (var i = 0; i < inFlight; i++) {
-            writers.next();
+        if (together == 1) {
+            return new Writers<>(KVGrpc.getPutMethod(), puts).run(inFlight, nanos);
         }
-        writers.running.await();
-        return writers.count.get();
+        var transactions =
+                puts.stream()
+                        .map(put -> RequestOp.newBuilder().setRequestPut(put).build())
+                        .gather(Gatherers.windowFixed(together))
+                        .filter(some -> some.size() == together)
+                        .map(some -> TxnRequest.newBuilder().addAllSuccess(some).build())
+                        .toList();
+        return together * new Writers<>(KVGrpc.getTxnMethod(), transactions).run(inFlight, nanos);
     }
 
-    /// Each answer sends the next put, so that the load takes little from the server's processors.
-    private record Writers(
-            KVGrpc.KVFutureStub stub,
-            List<PutRequest> puts,
-            long endNanos,
-            AtomicInteger count,
-            CountDownLatch running) {
-        void next() {
-            if (System.nanoTime() >= endNanos) {
-                running.countDown();
+    /// Each answer sends the next request, so that the load takes little from the server's
+    /// processors.
+    private final class Writers<Q, A> extends ClientCall.Listener<A> {
+        private final MethodDescriptor<Q, A> method;
+        private final List<Q> requests;
+        private final AtomicInteger sent = new AtomicInteger();
+        private final LongAdder answered = new LongAdder();
+        private final Semaphore ended = new Semaphore(0);
+        private volatile long endNanos;
+
+        Writers(MethodDescriptor<Q, A> method, List<Q> requests) {
+            this.method = method;
+            this.requests = requests;
+        }
+
+        /// Returns the number of requests that succeeded.
+        long run(int inFlight, long nanos) throws InterruptedException {
+            endNanos = System.nanoTime() + nanos;
+            for (var i = 0; i < inFlight; i++) {
+                next();
+            }
+            ended.acquire(inFlight);
+            return answered.sum();
+        }
+
+        private void next() {
+            var call = channel.newCall(method, CallOptions.DEFAULT);
+            call.start(this, new Metadata());
+            call.request(2); // One answer, and room to notice a second.
+            call.sendMessage(requests.get(sent.getAndIncrement() % requests.size()));
+            call.halfClose();
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            if (status.isOk()) {
+                answered.increment();
+            }
+            if (status.isOk() && System.nanoTime() < endNanos) {
+                next();
             } else {
-                stub.put(puts.get(count.getAndIncrement() % puts.size()))
-                        .addListener(this::next, Runnable::run);
+                ended.release();
             }
         }
     }

@@ -15,6 +15,9 @@ public final class ServiceComparison {
     /// As Kubernetes asks for them.
     private static final int PAGE_SIZE = 500;
 
+    /// The puts of a transaction. With one, the call costs more than the event.
+    private static final int TOGETHER = 10;
+
     private static final int LISTED_BYTES = 1_000;
 
     private final Map<String, Integer> options;
@@ -47,8 +50,9 @@ public final class ServiceComparison {
                         .toList();
         var comparison = new ServiceComparison(options);
         comparison.idle(servers);
-        comparison.events("a prefix each", servers, true);
-        comparison.events("one prefix", servers, false);
+        comparison.events("a prefix each", servers, true, 1);
+        comparison.events("a prefix each, by " + TOGETHER, servers, true, TOGETHER);
+        comparison.events("one prefix", servers, false, 1);
         comparison.renewals(servers);
         comparison.lists(servers);
 
@@ -60,17 +64,19 @@ public final class ServiceComparison {
         return options.getOrDefault(name, 0);
     }
 
-    private void events(String what, List<RunningServer> servers, boolean isPrefixEach)
+    /// @param together the keys that one request writes
+    private void events(
+            String what, List<RunningServer> servers, boolean isPrefixEach, int together)
             throws Exception {
         var watched =
                 isPrefixEach
                         ? keys("each/", option("watches")).stream().map(key -> key + "/").toList()
                         : Collections.nCopies(option("watches"), "one/");
         var written = watched.stream().distinct().map(prefix -> prefix + "key").toList();
-        var eventsOfWrite = watched.size() / written.size();
+        var load = new Load(written, together, watched.size() / written.size());
         for (var server : servers) {
             server.watch(watched, option("streams"));
-            write(server, written, eventsOfWrite, option(isPrefixEach ? "warmup" : "seconds"));
+            write(server, load, option(isPrefixEach && together == 1 ? "warmup" : "seconds"));
             server.endWatches();
         }
         for (var round = 0; round < option("rounds"); round++) {
@@ -78,11 +84,11 @@ public final class ServiceComparison {
                 server.watch(watched, option("streams"));
                 var cpu = server.cpuSeconds();
                 var start = System.nanoTime();
-                var writes = write(server, written, eventsOfWrite, option("seconds"));
+                var writes = write(server, load, option("seconds"));
                 var seconds = (System.nanoTime() - start) / 1e9;
-                var events = writes * eventsOfWrite;
+                var events = writes * load.eventsOfWrite;
                 System.out.printf(
-                        "%-10s %d watches of %-13s %,9.0f writes/s %,11.0f events/s %8.2f µs of"
+                        "%-10s %d watches of %-20s %,9.0f writes/s %,11.0f events/s %8.2f µs of"
                                 + " processor time for an event%n",
                         server.name(),
                         watched.size(),
@@ -95,12 +101,18 @@ public final class ServiceComparison {
         }
     }
 
+    private record Load(List<String> keys, int together, int eventsOfWrite) {}
+
     /// Writes for so many seconds, waits for all events, and returns the number of writes.
-    private long write(RunningServer server, List<String> keys, int eventsOfWrite, int seconds)
-            throws InterruptedException {
+    private long write(RunningServer server, Load load, int seconds) throws InterruptedException {
         var before = server.events();
-        var writes = server.write(keys, option("writes"), TimeUnit.SECONDS.toNanos(seconds));
-        while (server.events() < before + writes * eventsOfWrite) {
+        var writes =
+                server.write(
+                        load.keys,
+                        load.together,
+                        option("writes"),
+                        TimeUnit.SECONDS.toNanos(seconds));
+        while (server.events() < before + writes * load.eventsOfWrite) {
             TimeUnit.MILLISECONDS.sleep(1);
         }
         return writes;
