@@ -266,8 +266,10 @@ public final class History {
 
         int size;
 
-        /// The first of `keys`, so that a search for a chunk reads none of its arrays.
+        /// The first of `keys` and `ends`, so that a search for a chunk reads none of its arrays.
         private byte[] firstKey = {};
+
+        private long firstEnd;
 
         /// No pair in here ended before.
         long oldestEnd = Long.MAX_VALUE;
@@ -287,6 +289,7 @@ public final class History {
             copy.ends = ends.clone();
             copy.size = size;
             copy.firstKey = firstKey;
+            copy.firstEnd = firstEnd;
             copy.oldestEnd = oldestEnd;
             copy.newestEnd = newestEnd;
             return copy;
@@ -307,7 +310,7 @@ public final class History {
         /// Are all its pairs after one of `key` that ended at `end`?
         boolean isAfter(Bytes key, long end) {
             var order = Arrays.compareUnsigned(firstKey, key.array());
-            return order == 0 ? ends[0] > end : order > 0;
+            return order == 0 ? firstEnd > end : order > 0;
         }
 
         private int compare(int place, Bytes key, long end) {
@@ -343,6 +346,7 @@ public final class History {
             keys[place] = key;
             if (place == 0) {
                 firstKey = key;
+                firstEnd = end;
             }
             ends[place] = end;
             size++;
