@@ -20,6 +20,7 @@ import io.balsa.cli.keys.HistoryCommand;
 import io.balsa.cli.keys.PutCommand;
 import io.balsa.cli.keys.QuickGet;
 import io.balsa.cli.keys.RangeCommand;
+import io.balsa.cli.keys.TxnCommand;
 import io.balsa.cli.keys.WatchKeysCommand;
 import io.balsa.cli.lease.LeaseCommand;
 import io.balsa.cli.lock.ElectCommand;
@@ -95,6 +96,7 @@ public final class Main {
                     Map.entry("get", GetCommand.class),
                     Map.entry("range", RangeCommand.class),
                     Map.entry("cas", CasCommand.class),
+                    Map.entry("txn", TxnCommand.class),
                     Map.entry("del", DelCommand.class),
                     Map.entry("history", HistoryCommand.class),
                     Map.entry("compact", CompactCommand.class),

@@ -77,6 +77,9 @@ class MainTest {
                     cluster promote               | Missing required parameter
                     cluster remove one            | 'one' is not a long
                     cluster watch --changes 0     | --changes must be at least 1
+                    txn --if-value a b            | say what to change
+                    txn --if-revision a b --delete a | then a number, not 'b'
+                    role revoke-permission --from-key r | --from-key takes one KEY
                     cas a b --if-version 0        | --if-version must be at least 1
                     """)
     void aReadOrWriteThatMakesNoSenseAsksNobody(String line, String message) {

@@ -38,7 +38,16 @@ public final class RoleCommand {
         @Option(names = "--prefix", description = "All keys that begin with KEY.")
         private boolean isPrefix;
 
+        @Option(names = "--from-key", description = "KEY and all keys after it.")
+        private boolean isFromKey;
+
         KeyRange range() {
+            if (isFromKey) {
+                if (isPrefix || keys.length != 1) {
+                    throw CommandLineFailure.usage("--from-key takes one KEY, and no --prefix");
+                }
+                return KeyRange.from(ByteString.copyFromUtf8(keys[0]));
+            }
             if (keys.length == 0 && isPrefix) {
                 return KeyRange.ALL;
             }

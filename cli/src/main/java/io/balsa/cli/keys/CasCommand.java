@@ -41,7 +41,7 @@ import java.util.concurrent.Callable;
             "Otherwise exits with 1 and shows the present value."
         })
 public final class CasCommand implements Callable<Integer> {
-    private static final CommandLineFailure.Story NOT_AS_EXPECTED =
+    static final CommandLineFailure.Story NOT_AS_EXPECTED =
             new CommandLineFailure.Story("not_as_expected", null, "", false);
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -37,6 +37,20 @@ class KeyCommandsTest {
     }
 
     @Test
+    void aTransactionChangesAllKeysOrNone() {
+        run("put", "a", "1");
+        run("put", "b", "2");
+        var words =
+                "--if-revision a 2 --if-revision c 0 --if-value b 2 --update a -1 --put c 3 --delete b";
+
+        assertThat(run("txn", words.split(" ", -1)))
+                .isEqualTo(new Outcome(0, "ok, revision 4\n", ""));
+        assertThat(run("txn", words.replace("-1", "again").split(" ", -1)))
+                .isEqualTo(new Outcome(1, "", "balsa: not written: a condition does not hold\n"));
+        assertThat(run("get", "--prefix", "").out()).isEqualTo("a\t-1\nc\t3\n");
+    }
+
+    @Test
     void aMissingKeyEndsWithOne() {
         assertThat(run("get", "nothing"))
                 .isEqualTo(new Outcome(1, "", "balsa: 'nothing' is not there\n"));

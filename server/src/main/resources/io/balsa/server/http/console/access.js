@@ -67,13 +67,15 @@ function Question({access, place}) {
                 && html`<small> ${t('While users are off, everybody may do everything.')}</small>`}</p>`;
 }
 
-/** The command that takes a permission away. There is none for all keys from some key on. */
+/** The command that takes a permission away. */
 function revoking(role, key, end) {
     if (!end) {
         return {balsa: `role revoke-permission ${role} ${quoted(key)}`};
     }
     if (end === '\0') {
-        return key === '\0' ? {balsa: `role revoke-permission --prefix ${role}`} : {};
+        return key === '\0'
+            ? {balsa: `role revoke-permission --prefix ${role}`}
+            : {balsa: `role revoke-permission --from-key ${role} ${quoted(key)}`};
     }
     return end === after(key)
         ? {balsa: `role revoke-permission --prefix ${role} ${quoted(key)}`}

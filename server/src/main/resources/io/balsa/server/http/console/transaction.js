@@ -1,6 +1,6 @@
 /** Several changes that are made together or not at all. */
 import {html, useState} from './preact.js';
-import {Change} from './actions.js';
+import {Change, quoted} from './actions.js';
 import {change} from './api.js';
 import {Bytes} from './bytes.js';
 import {Difference} from './difference.js';
@@ -33,13 +33,23 @@ function together(waiting) {
     };
 }
 
+/** The same for the command line. */
+function command(waiting) {
+    const options = waiting.map(({key, pair, value}) => {
+        const put = pair.lease ? '--update' : '--put';
+        const step = value === null ? `--delete ${quoted(key)}` : `${put} ${quoted(key)} ${quoted(value)}`;
+        return `--if-revision ${quoted(key)} ${pair.mod_revision ?? 0} ${step}`;
+    });
+    return ['txn', ...options].join(' ');
+}
+
 export function Waiting({transaction, onDone}) {
     const {waiting, clear} = transaction;
     const [isOpen, open] = useState(false);
     if (!waiting.length) {
         return null;
     }
-    const request = {call: 'kv/txn', body: together(waiting)};
+    const request = {call: 'kv/txn', body: together(waiting), balsa: command(waiting)};
     const carryOut = async () => {
         const {succeeded} = await change(request.call, request.body);
         if (!succeeded) {

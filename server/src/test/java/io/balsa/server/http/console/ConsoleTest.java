@@ -281,6 +281,9 @@ class ConsoleTest {
         assertThat(value("both/a")).isEqualTo("1");
 
         page.press("Look and make");
+        page.await(
+                "/balsa txn --if-revision both.a \\d+ --put both.a 2 --if-revision both.b /"
+                        + ".test(document.body.textContent)");
         page.press("Make all");
         page.await("!text().includes('wait to be made')");
 

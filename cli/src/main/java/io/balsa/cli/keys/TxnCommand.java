@@ -1,0 +1,149 @@
+package io.balsa.cli.keys;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.Table;
+import io.balsa.client.Condition;
+import io.balsa.client.KeyRange;
+import io.balsa.client.KvResponse;
+import io.balsa.client.Operation;
+import io.balsa.client.Transaction;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+
+/// `balsa txn`.
+@Command(
+        name = "txn",
+        description = {
+            "Changes several keys in one revision if all conditions hold, exactly once.",
+            "Otherwise changes nothing and exits with 1. Each option may be repeated."
+        })
+public final class TxnCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--if-revision",
+            arity = "2",
+            paramLabel = "KEY REVISION",
+            hideParamSyntax = true,
+            description = "The key was last written at this revision; 0 if it must not exist.")
+    private List<String> revisions = new ArrayList<>();
+
+    @Option(
+            names = "--if-value",
+            arity = "2",
+            paramLabel = "KEY TEXT",
+            hideParamSyntax = true,
+            description = "The key has this value.")
+    private List<String> values = new ArrayList<>();
+
+    @Option(
+            names = "--put",
+            arity = "2",
+            paramLabel = "KEY VALUE",
+            hideParamSyntax = true,
+            description = "Write a key, without a lease.")
+    private List<String> puts = new ArrayList<>();
+
+    @Option(
+            names = "--update",
+            arity = "2",
+            paramLabel = "KEY VALUE",
+            hideParamSyntax = true,
+            description = "Write a key that exists. It keeps its lease.")
+    private List<String> updates = new ArrayList<>();
+
+    @Option(names = "--delete", paramLabel = "KEY", description = "Delete a key.")
+    private List<String> deletions = new ArrayList<>();
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    @Override
+    public Integer call() {
+        var transaction = Transaction.when(conditions()).then(changes());
+        var command = spec.commandLine();
+        try (var group = options.openClient(command.getErr())) {
+            var committed = group.keys("writing", keys -> keys.commit(transaction));
+            command.getOut().print(text(committed));
+            command.getOut().flush();
+            if (!committed.succeeded()) {
+                throw CommandLineFailure.of(
+                        ExitCode.FAILED,
+                        "not written: a condition does not hold",
+                        CasCommand.NOT_AS_EXPECTED,
+                        null);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    private Condition[] conditions() {
+        var all = new ArrayList<Condition>();
+        all.addAll(each(revisions, (key, text) -> Condition.unchangedSince(key, revision(text))));
+        all.addAll(each(values, (key, text) -> Condition.value(key, value(text))));
+        return all.toArray(Condition[]::new);
+    }
+
+    private Operation[] changes() {
+        var all = new ArrayList<Operation>();
+        all.addAll(each(puts, (key, text) -> Operation.put(key, value(text), 0)));
+        all.addAll(each(updates, (key, text) -> Operation.putKeepingLease(key, value(text))));
+        deletions.forEach(
+                key -> all.add(Operation.delete(KeyRange.of(KeyValueArguments.key(key)))));
+        if (all.isEmpty()) {
+            throw CommandLineFailure.usage("say what to change: --put, --update or --delete");
+        }
+        return all.toArray(Operation[]::new);
+    }
+
+    /// @param words a key, its text, the next key, and so on
+    private static <T> List<T> each(List<String> words, BiFunction<ByteString, String, T> form) {
+        var all = new ArrayList<T>();
+        for (var i = 0; i < words.size(); i += 2) {
+            all.add(form.apply(KeyValueArguments.key(words.get(i)), words.get(i + 1)));
+        }
+        return all;
+    }
+
+    private static ByteString value(String typed) {
+        return KeyValueArguments.text("VALUE", typed);
+    }
+
+    private static long revision(String typed) {
+        if (!typed.matches("[0-9]{1,18}")) {
+            throw CommandLineFailure.usage(
+                    "--if-revision takes a key and then a number, not '%s'".formatted(typed));
+        }
+        return Long.parseLong(typed);
+    }
+
+    private String text(KvResponse.Committed committed) {
+        var revision = committed.origin().revision();
+        return switch (options.output(OutputFormat.SIMPLE)) {
+            case SIMPLE -> committed.succeeded() ? "ok, revision %d%n".formatted(revision) : "";
+            case TABLE -> {
+                var table = new Table("succeeded", "revision");
+                table.row(Boolean.toString(committed.succeeded()), Long.toString(revision));
+                yield table.text();
+            }
+            case JSON -> {
+                var json = Json.object().put("succeeded", committed.succeeded());
+                yield Json.text(json.put("revision", revision)) + "\n";
+            }
+        };
+    }
+}
