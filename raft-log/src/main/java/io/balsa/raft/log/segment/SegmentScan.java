@@ -150,8 +150,7 @@ final class SegmentScan {
     }
 
     /// Goes on with the next frame after damage. A mark is only valid in its place, so no payload
-    // is
-    /// taken for one. Returns the mark, or null if no frame follows.
+    /// is taken for one. Returns the mark, or null if no frame follows.
     @Nullable FrameMarker skipDamage() throws IOException {
         for (var at = segment.end() + SLOT_BYTES;
                 at <= segment.bytes() - SLOT_BYTES;
