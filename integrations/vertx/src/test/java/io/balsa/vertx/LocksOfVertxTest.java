@@ -4,6 +4,7 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 
 import org.junit.ClassRule;
+import org.junit.Test;
 
 /// Vert.x's own tests, with this cluster manager.
 public class LocksOfVertxTest extends ClusteredAsynchronousLockTest {
@@ -14,5 +15,21 @@ public class LocksOfVertxTest extends ClusteredAsynchronousLockTest {
     @Override
     protected ClusterManager getClusterManager() {
         return MEMBER.manager(cluster);
+    }
+
+    /// In place of Vert.x's, which gives a release 10 ms to reach the disk.
+    @Test
+    @Override
+    public void testReleaseTwice() {
+        var first = getVertx().sharedData().getLock("twice").await();
+        var second = getVertx().sharedData().getLockWithTimeout("twice", 60_000);
+
+        first.release();
+        var held = second.await();
+        first.release();
+
+        var third = getVertx().sharedData().getLockWithTimeout("twice", 200);
+        assertTrue(third.map(false).otherwise(true).await());
+        held.release();
     }
 }
