@@ -41,7 +41,8 @@ class KeyCommandsTest {
         run("put", "a", "1");
         run("put", "b", "2");
         var words =
-                "--if-revision a 2 --if-revision c 0 --if-value b 2 --update a -1 --put c 3 --delete b";
+                "--if-revision a 2 --if-revision c 0 --if-value b 2"
+                        + " --update a -1 --put c 3 --delete b";
 
         assertThat(run("txn", words.split(" ", -1)))
                 .isEqualTo(new Outcome(0, "ok, revision 4\n", ""));
