@@ -51,10 +51,11 @@ public final class ServiceComparison {
         var comparison = new ServiceComparison(options);
         comparison.idle(servers);
         comparison.events("a prefix each", servers, true, 1);
-        comparison.events("a prefix each, by " + TOGETHER, servers, true, TOGETHER);
         comparison.events("one prefix", servers, false, 1);
         comparison.renewals(servers);
         comparison.lists(servers);
+        // Last, because the servers go on with its many writes in the background.
+        comparison.events("a prefix each, by " + TOGETHER, servers, true, TOGETHER);
 
         servers.forEach(RunningServer::close);
         System.exit(0);
