@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -163,7 +164,8 @@ final class Watchers implements AutoCloseable {
         }
 
         private static String reason(@Nullable Throwable failure) {
-            return failure instanceof CallFailure known ? known.reason().name() : "" + failure;
+            var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return cause instanceof CallFailure known ? known.reason().name() : "" + cause;
         }
 
         WatchRecord latest() {
