@@ -3,6 +3,7 @@ package io.balsa.client;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
@@ -98,6 +99,20 @@ class ExactlyOnceTest {
 
     private static long version(BalsaClient client) {
         return client.keys().get(KEY).orElseThrow().version();
+    }
+
+    @Test
+    void leavesNoEntryInTheLogForAWriteThatIsRefused() throws Exception {
+        var server = group.alone();
+        var keys = group.client(List.of(server)).keys();
+        keys.put("k", "1");
+
+        // Again if the member has written an entry of its own, as it does soon after its start.
+        LiveGroup.await(() -> {
+            var before = server.state().lastEntry();
+            assertThatThrownBy(() -> keys.put(KEY, KEY, 404)).hasMessageContaining("lease");
+            return server.state().lastEntry().equals(before);
+        });
     }
 
     /// Another client's answers fill the room that the store has for all of them.

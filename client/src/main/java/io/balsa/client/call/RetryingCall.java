@@ -100,7 +100,7 @@ final class RetryingCall<Q, A> {
             var call =
                     once == null
                             ? connection.newCall(request.method(), callOptions)
-                            : SessionHeader.of(once)
+                            : SessionHeader.of(once, failedTries == 0)
                                     .interceptCall(request.method(), callOptions, connection);
             var isCutShort = nanos < options.attempt().toNanos();
             var answer = new Answer(endpoint, isCutShort);

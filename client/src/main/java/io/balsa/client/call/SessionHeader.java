@@ -15,9 +15,11 @@ final class SessionHeader {
     private SessionHeader() {}
 
     /// Adds the header to a call.
-    static ClientInterceptor of(Once once) {
+    ///
+    /// @param isFirstAttempt was the write never sent before?
+    static ClientInterceptor of(Once once, boolean isFirstAttempt) {
         var headers = new Metadata();
-        headers.put(ONCE, once);
+        headers.put(ONCE, once.toBuilder().setFirstAttempt(isFirstAttempt).build());
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 }

@@ -165,14 +165,13 @@ public final class KvStore implements StateMachine<LazyResult> {
         return outcome;
     }
 
-    /// What the present state has against a command, or null. Changes nothing, and looks neither at
-    /// permissions nor at sessions.
+    /// What the present state has against a command, or null. Changes nothing, and does not look at
+    /// permissions. A command that its session answers has no problem.
     public @Nullable Problem problem(Command command) {
         return switch (command) {
-            case Execute(var operation, _, _) when isFull && operation.mayPut() ->
-                    Problem.STORE_FULL;
-            case Execute(var operation, _, var limits) ->
-                    new WriteExecution(store, limits, 1, true).problem(operation);
+            case Execute(_, var serial, _) when serial != null && !sessions.isNew(serial) -> null;
+            case Execute execute when !hasRoomFor(execute) -> Problem.STORE_FULL;
+            case Execute execute -> execution(execute, true).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
             case GrantLease _ when isFull -> Problem.STORE_FULL;
@@ -187,18 +186,34 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private LazyResult execute(Execute command, boolean hasHistory) {
-        var sessionSerial = command.sessionSerial();
-        if (sessionSerial == null) {
-            return carryOut(command, 1, hasHistory);
+        var serial = command.sessionSerial();
+        if (serial == null) {
+            return carryOut(command, hasHistory);
         }
-        // The answer becomes part of the state, so every member makes it now, and pays for it.
-        var problem = CommandRules.problem(sessionSerial);
+        var problem = CommandRules.problem(serial);
         return problem == null
-                ? sessions.answer(
-                        sessionSerial,
-                        revision(),
-                        () -> carryOut(command, REMEMBERED_WEIGHT, hasHistory).result())
+                ? sessions.answer(serial, revision(), () -> carryOut(command, hasHistory).result())
                 : new Rejected(revision(), problem);
+    }
+
+    private LazyResult carryOut(Execute command, boolean hasHistory) {
+        var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
+        if (problem != null || !hasRoomFor(command)) {
+            return new Rejected(revision(), problem != null ? problem : Problem.STORE_FULL);
+        }
+        var outcome = execution(command, hasHistory).run(command.operation());
+        store.commit();
+        return outcome;
+    }
+
+    private boolean hasRoomFor(Execute command) {
+        return !isFull || !command.operation().mayPut();
+    }
+
+    /// The answer in a session is part of the state, so every member makes it, and pays for it.
+    private WriteExecution execution(Execute command, boolean hasHistory) {
+        var readWeight = command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
+        return new WriteExecution(store, command.limits(), readWeight, hasHistory);
     }
 
     private KvResult compact(long revision) {
@@ -207,9 +222,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private void compareWithQuota() {
-        var isFullNow = refusesPuts || (quota > 0 && sizeBytes() >= quota);
-        if (isFullNow != isFull) {
-            isFull = isFullNow;
+        if (isFull != (refusesPuts || (quota > 0 && sizeBytes() >= quota))) {
+            isFull = !isFull;
         }
     }
 
@@ -481,20 +495,5 @@ public final class KvStore implements StateMachine<LazyResult> {
         }
         sessions.digest(digest);
         return digest.value();
-    }
-
-    private LazyResult carryOut(Execute command, int readWeight, boolean hasHistory) {
-        var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
-        if (problem != null) {
-            return new Rejected(revision(), problem);
-        }
-        if (isFull() && command.operation().mayPut()) {
-            return new Rejected(revision(), Problem.STORE_FULL);
-        }
-        var outcome =
-                new WriteExecution(store, command.limits(), readWeight, hasHistory)
-                        .run(command.operation());
-        store.commit();
-        return outcome;
     }
 }

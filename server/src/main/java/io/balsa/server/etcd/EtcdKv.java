@@ -47,7 +47,7 @@ public final class EtcdKv extends KVGrpc.KVImplBase {
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
         answer(
                 client,
-                () -> store.write(EtcdRequests.put(request), SessionHeader.serial()),
+                () -> store.write(EtcdRequests.put(request), SessionHeader.number()),
                 (header, result) -> EtcdResponses.put(header, (PutResult) result));
     }
 
@@ -56,7 +56,7 @@ public final class EtcdKv extends KVGrpc.KVImplBase {
             DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
         answer(
                 client,
-                () -> store.write(EtcdRequests.delete(request), SessionHeader.serial()),
+                () -> store.write(EtcdRequests.delete(request), SessionHeader.number()),
                 (header, result) -> EtcdResponses.delete(header, (DeleteResult) result));
     }
 
@@ -69,7 +69,7 @@ public final class EtcdKv extends KVGrpc.KVImplBase {
                     var txn = EtcdRequests.txn(request);
                     return txn.isReadOnly()
                             ? store.read(txn, EtcdRequests.consistency(request))
-                            : store.write(txn, SessionHeader.serial());
+                            : store.write(txn, SessionHeader.number());
                 },
                 (header, result) -> EtcdResponses.txn(header, (TxnResult) result));
     }

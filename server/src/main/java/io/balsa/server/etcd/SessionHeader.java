@@ -3,6 +3,7 @@ package io.balsa.server.etcd;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.kv.store.SessionSerial;
+import io.balsa.server.group.WriteNumber;
 import io.balsa.wire.v1.Once;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -20,7 +21,7 @@ public final class SessionHeader implements ServerInterceptor {
     private static final Metadata.Key<byte[]> HEADER =
             Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    private static final Context.Key<SessionSerial> SERIAL = Context.key("balsa.serial");
+    private static final Context.Key<WriteNumber> NUMBER = Context.key("balsa.write-number");
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -30,7 +31,7 @@ public final class SessionHeader implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try {
-            var context = Context.current().withValue(SERIAL, serial(Once.parseFrom(once)));
+            var context = Context.current().withValue(NUMBER, number(Once.parseFrom(once)));
             return Contexts.interceptCall(context, call, headers, next);
         } catch (InvalidProtocolBufferException malformed) {
             var why = "balsa: the header balsa-once-bin contains no message Once";
@@ -40,15 +41,17 @@ public final class SessionHeader implements ServerInterceptor {
     }
 
     /// The number of the write that is being asked for; null if it has none.
-    static @Nullable SessionSerial serial() {
-        return SERIAL.get();
+    static @Nullable WriteNumber number() {
+        return NUMBER.get();
     }
 
-    public static SessionSerial serial(Once once) {
-        return new SessionSerial(
-                ByteStrings.bytes(once.getClientId()),
-                once.getSerial(),
-                once.getOpens(),
-                once.getAnsweredBelow());
+    public static WriteNumber number(Once once) {
+        var serial =
+                new SessionSerial(
+                        ByteStrings.bytes(once.getClientId()),
+                        once.getSerial(),
+                        once.getOpens(),
+                        once.getAnsweredBelow());
+        return new WriteNumber(serial, once.getFirstAttempt());
     }
 }

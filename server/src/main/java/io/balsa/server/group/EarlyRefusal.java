@@ -15,9 +15,11 @@ import java.util.function.Supplier;
 /// Keeps commands out of the log that the store would refuse ([KvStore#problem]).
 ///
 /// This member may lag behind, so a linearizable read confirms each refusal. What it lets through
-/// is checked again when it is applied. A numbered write is always let through: its refusal is an
-/// answer that the store must remember, or an earlier copy could still be applied.
-record EarlyRefusal(ReplicatedStore store, Command command) {
+/// is checked again when it is applied.
+///
+/// @param isRepeated is it a numbered write of which an earlier copy may be on its way? That is let
+///   through: only a refusal that the store remembers keeps the copy from being applied
+record EarlyRefusal(ReplicatedStore store, Command command, boolean isRepeated) {
     /// So many single keys stay within the default limits for the work of a transaction.
     private static final int FEW = 8;
 
@@ -40,8 +42,8 @@ record EarlyRefusal(ReplicatedStore store, Command command) {
     /// Asking wakes another thread, so most writes do without.
     private boolean isWorthAsking() {
         return switch (command) {
-            case Command.Execute(var operation, var serial, _) ->
-                    serial == null && (store.isFull() || !isAlwaysPossible(operation));
+            case Command.Execute(var operation, _, _) ->
+                    !isRepeated && (store.isFull() || !isAlwaysPossible(operation));
             case Command.RenewLeases _ -> false;
             default -> true;
         };

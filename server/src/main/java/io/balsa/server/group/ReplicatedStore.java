@@ -11,7 +11,6 @@ import io.balsa.kv.store.LazyResult;
 import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.SessionSerial;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Authorization;
 import io.balsa.kv.store.command.CommandFormat;
@@ -137,7 +136,7 @@ public final class ReplicatedStore {
     /// Carries out a command. Completes when it is on the disks of a quorum and applied here.
     ///
     /// @param once makes the command safe to send again, or null
-    public CompletableFuture<StoreAnswer> write(Operation command, @Nullable SessionSerial once) {
+    public CompletableFuture<StoreAnswer> write(Operation command, @Nullable WriteNumber once) {
         var kind =
                 once == null ? RetryingRequest.Kind.WRITE : RetryingRequest.Kind.DEDUPLICATED_WRITE;
         return write(command, once, kind);
@@ -150,13 +149,14 @@ public final class ReplicatedStore {
     }
 
     private CompletableFuture<StoreAnswer> write(
-            Operation command, @Nullable SessionSerial once, RetryingRequest.Kind kind) {
+            Operation command, @Nullable WriteNumber once, RetryingRequest.Kind kind) {
         var access = command instanceof Operation.DeleteRange ? Access.DELETE : Access.WRITE;
         return ended(access, command, tryToWrite(command, once, kind));
     }
 
     private CompletableFuture<StoreAnswer> tryToWrite(
-            Operation command, @Nullable SessionSerial once, RetryingRequest.Kind kind) {
+            Operation command, @Nullable WriteNumber number, RetryingRequest.Kind kind) {
+        var once = number == null ? null : number.serial();
         var own = store.auth().isEnabled() ? UserSessions.of(options.caller.get(), once) : once;
         var problem = validation.problem(command, once);
         if (problem.isPresent()) {
@@ -164,10 +164,15 @@ public final class ReplicatedStore {
         }
         var execute = new Command.Execute(command, own, validation.limits().work());
         var trace = options.followed.begin(); // While this thread knows the request.
+        var isRepeated = number != null && !number.isFirstAttempt();
         var answer =
                 ifPermitted(
                         execute,
-                        named -> ifPossible(execute, () -> propose(encode(named, trace), kind)));
+                        named ->
+                                ifPossible(
+                                        execute,
+                                        isRepeated,
+                                        () -> propose(encode(named, trace), kind)));
         return trace == null ? answer : answer.whenComplete((_, failure) -> trace.end(failure));
     }
 
@@ -178,8 +183,8 @@ public final class ReplicatedStore {
 
     /// Calls `write` unless the store would refuse the command, or has no memory for it.
     private CompletableFuture<StoreAnswer> ifPossible(
-            Command command, Supplier<CompletableFuture<StoreAnswer>> write) {
-        return new EarlyRefusal(this, command)
+            Command command, boolean isRepeated, Supplier<CompletableFuture<StoreAnswer>> write) {
+        return new EarlyRefusal(this, command, isRepeated)
                 .orElse(() -> workers.deletions.ifWithin(this, command, write));
     }
 
@@ -304,6 +309,7 @@ public final class ReplicatedStore {
                         named ->
                                 ifPossible(
                                         command,
+                                        false,
                                         () -> propose(CommandFormat.encode(named), kind))));
     }
 

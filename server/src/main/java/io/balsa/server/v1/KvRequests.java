@@ -9,9 +9,9 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.kv.store.RangeQuery.Projection;
-import io.balsa.kv.store.SessionSerial;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.etcd.SessionHeader;
+import io.balsa.server.group.WriteNumber;
 import io.balsa.wire.v1.CompareAndSet;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.HeldLock;
@@ -137,8 +137,8 @@ final class KvRequests {
                 lock.getFencingToken());
     }
 
-    static @Nullable SessionSerial once(ExecuteRequest request) {
-        return request.hasOnce() ? SessionHeader.serial(request.getOnce()) : null;
+    static @Nullable WriteNumber once(ExecuteRequest request) {
+        return request.hasOnce() ? SessionHeader.number(request.getOnce()) : null;
     }
 
     static Consistency consistency(ExecuteRequest request) {

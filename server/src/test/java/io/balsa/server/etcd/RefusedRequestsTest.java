@@ -21,7 +21,10 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.v1.Once;
 import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,59 @@ class RefusedRequestsTest {
             sendWhatTheStateForbids(channel);
             return server.state().lastEntry().equals(before);
         });
+    }
+
+    @Test
+    void enterTheLogIfAnEarlierCopyMayBeOnItsWay() throws Exception {
+        var server = members.alone();
+        var channel = members.channel(server);
+        var unknownLease = PUT.toBuilder().setLease(8).build();
+        assertThat(numbered(channel, 0, true).put(PUT).hasHeader()).isTrue();
+
+        TestMembers.await(() -> {
+            var before = server.state().lastEntry();
+            assertRefused(
+                    "requested lease not found",
+                    () -> numbered(channel, 1, true).put(unknownLease));
+            return server.state().lastEntry().equals(before);
+        });
+        assertRefused(
+                "requested lease not found", () -> numbered(channel, 1, false).put(unknownLease));
+
+        var grant = LeaseGrantRequest.newBuilder().setID(8).setTTL(3_600).build();
+        assertThat(LeaseGrpc.newBlockingStub(channel).leaseGrant(grant).getID()).isEqualTo(8);
+        assertRefused(
+                "requested lease not found", () -> numbered(channel, 1, true).put(unknownLease));
+    }
+
+    /// A proxy repeats a call with its headers as they are.
+    @Test
+    void areNotConfusedWithACopyOfAWriteThatWasApplied() throws Exception {
+        var channel = members.channel(members.alone());
+        var leases = LeaseGrpc.newBlockingStub(channel);
+        var lease = leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3_600).build()).getID();
+        var put = PUT.toBuilder().setLease(lease).build();
+        var first = numbered(channel, 0, true).put(put).getHeader().getRevision();
+        var revoked = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+
+        assertThat(numbered(channel, 0, true).put(put).getHeader().getRevision())
+                .isEqualTo(first)
+                .isLessThan(revoked.getHeader().getRevision());
+    }
+
+    private static KVBlockingStub numbered(Channel channel, long serial, boolean isFirstAttempt) {
+        var once =
+                Once.newBuilder()
+                        .setClientId(copyFromUtf8("session"))
+                        .setSerial(serial)
+                        .setOpens(serial == 0)
+                        .setFirstAttempt(isFirstAttempt);
+        var headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER),
+                once.build().toByteArray());
+        return KVGrpc.newBlockingStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /// The lease is granted at the leader, and the follower may not have heard of it yet.

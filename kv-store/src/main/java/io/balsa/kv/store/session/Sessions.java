@@ -21,7 +21,10 @@ import java.util.function.Supplier;
 /// Which answers are remembered depends only on the order of the log.
 public final class Sessions {
     private final SessionLimits limits;
-    private final SequencedMap<Bytes, Session> byName = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// From the least to the most recently used.
+    private final SequencedMap<Bytes, Session> byName = new LinkedHashMap<>();
+
     private long digest;
     private long answerBytes;
 
@@ -40,8 +43,8 @@ public final class Sessions {
                 return new Rejected(revision, Problem.SESSION_UNKNOWN);
             }
             session = new Session(sessionSerial.session());
-            byName.put(sessionSerial.session(), session);
         }
+        byName.putLast(session.name, session);
         session.forgetBelow(Math.min(sessionSerial.answeredBelow(), sessionSerial.serial()));
         if (sessionSerial.serial() < session.floor) {
             return new Rejected(revision, Problem.SERIAL_FORGOTTEN);
@@ -54,6 +57,15 @@ public final class Sessions {
         session.remember(sessionSerial.serial(), answer);
         makeRoom(session);
         return answer;
+    }
+
+    /// Would [#answer] carry the command out? Changes nothing.
+    public boolean isNew(SessionSerial sessionSerial) {
+        var session = byName.get(sessionSerial.session());
+        return session == null
+                ? sessionSerial.opens()
+                : sessionSerial.serial() >= session.floor
+                        && !session.answers.containsKey(sessionSerial.serial());
     }
 
     /// A session as it was at one moment.

@@ -6,6 +6,7 @@ import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.SessionSerial;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.group.WriteNumber;
 import io.balsa.server.http.BadRequest;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
@@ -43,7 +44,7 @@ final class FailoverWrite implements HttpHandler {
         var put = new Operation.Put(key, fields.bytes("value"), true);
         var once = once(fields);
         fields.finish();
-        return store.write(put, once);
+        return store.write(put, once == null ? null : new WriteNumber(once, false));
     }
 
     private static @Nullable SessionSerial once(JsonFields fields) throws BadRequest {
