@@ -1,15 +1,13 @@
 package io.balsa.kv.store.mvcc;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// The pairs that were overwritten or deleted, in the order of their keys, and of their revisions
@@ -18,8 +16,7 @@ import java.util.List;
 /// The latest pairs are not in here, so that reads of now cost nothing more than without a history.
 /// Confined to one thread, but for what [#freeze] returns.
 public final class History {
-
-    private final List<Chunk> chunks = new ArrayList<>();
+    private final List<HistoryChunk> chunks = new ArrayList<>();
     private final Moment now = new Moment(chunks);
     private @Nullable Moment frozen;
 
@@ -32,16 +29,16 @@ public final class History {
     /// The next chunk to look through for pairs that nobody can read any more.
     private int unswept = Integer.MAX_VALUE;
 
-    /// Adds a pair that was there until `end`, the revision of the latest change.
-    void add(KeyValue pair, long end) {
+    /// Adds the pair that the latest change has overwritten or deleted.
+    void add(KeyChange change) {
         frozen = null;
         if (chunks.isEmpty()) {
-            chunks.add(new Chunk(generation));
+            chunks.add(new HistoryChunk(generation));
         }
-        var index = now.indexOfChunk(pair.key(), end);
+        var index = now.indexOfChunk(change.key(), Long.MAX_VALUE);
         var chunk = own(index);
-        chunk.insert(chunk.place(pair.key(), end), pair, pair.key().array(), end);
-        bytes += pair.heapBytes();
+        chunk.add(change);
+        bytes += HistoryChunk.pair(change).heapBytes();
         if (chunk.isFull()) {
             chunks.add(index + 1, chunk.split());
             if (index < unswept && unswept < chunks.size()) {
@@ -65,14 +62,14 @@ public final class History {
             return false;
         }
         var chunk = chunks.get(unswept);
-        if (chunk.oldestEnd > compactedRevision) {
+        if (chunk.oldestEnd() > compactedRevision) {
             unswept++;
             return true;
         }
         frozen = null;
-        var rest = new Chunk(generation);
+        var rest = new HistoryChunk(generation);
         bytes -= chunk.copyTo(rest, compactedRevision);
-        if (rest.size == 0) {
+        if (rest.size() == 0) {
             chunks.remove(unswept);
         } else if (unswept > 0 && chunks.get(unswept - 1).hasRoomFor(rest)) {
             rest.copyTo(own(unswept - 1), compactedRevision);
@@ -112,9 +109,9 @@ public final class History {
     }
 
     /// The chunk at `index`, to be changed.
-    private Chunk own(int index) {
+    private HistoryChunk own(int index) {
         var chunk = chunks.get(index);
-        if (chunk.generation != generation) {
+        if (chunk.generation() != generation) {
             var copy = chunk.copy(generation);
             chunks.set(index, copy);
             return copy;
@@ -133,9 +130,9 @@ public final class History {
 
     /// The history up to some revision.
     public static final class Moment {
-        private final List<Chunk> chunks;
+        private final List<HistoryChunk> chunks;
 
-        private Moment(List<Chunk> chunks) {
+        private Moment(List<HistoryChunk> chunks) {
             this.chunks = chunks;
         }
 
@@ -157,12 +154,11 @@ public final class History {
                         return;
                     }
                     index--;
-                    place = chunks.get(index).size;
+                    place = chunks.get(index).size();
                 }
                 var chunk = chunks.get(index);
-                var pair = chunk.pair(place - 1);
-                var end = chunk.ends[place - 1];
-                if (end <= revision || !pair.key().equals(key) || !visitor.visit(pair, end)) {
+                if (!chunk.hasKey(place - 1, key)
+                        || !chunk.scanBack(place - 1, revision, visitor)) {
                     return;
                 }
             }
@@ -178,7 +174,7 @@ public final class History {
             var to = keys.isUnbounded() ? chunks.size() - 1 : indexOfChunk(last, Long.MAX_VALUE);
             var count = 0L;
             for (var i = from; i <= to; i++) {
-                count += chunks.get(i).size;
+                count += chunks.get(i).size();
             }
             return count;
         }
@@ -219,15 +215,15 @@ public final class History {
             @Nullable KeyValue next() {
                 while (index < chunks.size()) {
                     var chunk = chunks.get(index);
-                    if (place < chunk.size && !keys.contains(chunk.pair(place).key())) {
+                    if (place < chunk.size() && !keys.contains(chunk.key(place))) {
                         index = chunks.size();
-                    } else if (place == chunk.size || chunk.newestEnd <= revision) {
+                    } else if (place == chunk.size() || chunk.newestEnd() <= revision) {
                         index++;
                         place = 0;
-                    } else if (chunk.ends[place] <= revision) {
+                    } else if (chunk.newestEnd(place) <= revision) {
                         place++;
                     } else {
-                        var pair = chunk.pair(place++);
+                        var pair = chunk.firstAfter(place++, revision);
                         passBy(pair.key());
                         return pair;
                     }
@@ -238,7 +234,7 @@ public final class History {
             /// Leaves out all further pairs of a key.
             private void passBy(Bytes key) {
                 var chunk = chunks.get(index);
-                if (place == chunk.size || chunk.pair(place).key().equals(key)) {
+                if (place == chunk.size() || chunk.hasKey(place, key)) {
                     moveTo(key, Long.MAX_VALUE);
                 }
             }
@@ -247,138 +243,6 @@ public final class History {
                 index = indexOfChunk(key, end);
                 place = chunks.get(index).place(key, end);
             }
-        }
-    }
-
-    /// Pairs that are neighbours.
-    private static final class Chunk {
-        private static final int PAIRS_MAX = 256;
-
-        final long generation;
-        private @Nullable KeyValue[] pairs = new KeyValue[8];
-
-        /// The keys of `pairs`. All versions of a key share one array, so a search finds it in the
-        /// processor's cache, where old pairs seldom are.
-        private byte[][] keys = new byte[8][];
-
-        /// For each pair the revision that overwrote or deleted it.
-        long[] ends = new long[8];
-
-        int size;
-
-        /// The first of `keys` and `ends`, so that a search for a chunk reads none of its arrays.
-        private byte[] firstKey = {};
-
-        private long firstEnd;
-
-        /// No pair in here ended before.
-        long oldestEnd = Long.MAX_VALUE;
-
-        /// No pair in here ended later.
-        long newestEnd;
-
-        Chunk(long generation) {
-            this.generation = generation;
-        }
-
-        /// The same pairs in a chunk that may be changed in another generation.
-        Chunk copy(long generation) {
-            var copy = new Chunk(generation);
-            copy.pairs = pairs.clone();
-            copy.keys = keys.clone();
-            copy.ends = ends.clone();
-            copy.size = size;
-            copy.firstKey = firstKey;
-            copy.firstEnd = firstEnd;
-            copy.oldestEnd = oldestEnd;
-            copy.newestEnd = newestEnd;
-            return copy;
-        }
-
-        boolean isFull() {
-            return size == PAIRS_MAX;
-        }
-
-        boolean hasRoomFor(Chunk next) {
-            return size + next.size <= PAIRS_MAX / 2;
-        }
-
-        KeyValue pair(int place) {
-            return requireNonNull(pairs[place]);
-        }
-
-        /// Are all its pairs after one of `key` that ended at `end`?
-        boolean isAfter(Bytes key, long end) {
-            var order = Arrays.compareUnsigned(firstKey, key.array());
-            return order == 0 ? firstEnd > end : order > 0;
-        }
-
-        private int compare(int place, Bytes key, long end) {
-            var order = Arrays.compareUnsigned(keys[place], key.array());
-            return order != 0 ? order : Long.compare(ends[place], end);
-        }
-
-        /// The place of the first pair that is not before one of `key` that ended at `end`.
-        int place(Bytes key, long end) {
-            var low = 0;
-            var high = size;
-            while (low < high) {
-                var middle = (low + high) >>> 1;
-                if (compare(middle, key, end) < 0) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
-        }
-
-        void insert(int place, KeyValue pair, byte[] key, long end) {
-            if (size == pairs.length) {
-                pairs = Arrays.copyOf(pairs, 2 * size);
-                keys = Arrays.copyOf(keys, 2 * size);
-                ends = Arrays.copyOf(ends, 2 * size);
-            }
-            System.arraycopy(pairs, place, pairs, place + 1, size - place);
-            System.arraycopy(keys, place, keys, place + 1, size - place);
-            System.arraycopy(ends, place, ends, place + 1, size - place);
-            pairs[place] = pair;
-            keys[place] = key;
-            if (place == 0) {
-                firstKey = key;
-                firstEnd = end;
-            }
-            ends[place] = end;
-            size++;
-            oldestEnd = Math.min(oldestEnd, end);
-            newestEnd = Math.max(newestEnd, end);
-        }
-
-        /// Leaves the first half here, and returns the second.
-        Chunk split() {
-            var rest = new Chunk(generation);
-            var half = size / 2;
-            for (var i = half; i < size; i++) {
-                rest.insert(rest.size, pair(i), keys[i], ends[i]);
-            }
-            Arrays.fill(pairs, half, size, null);
-            Arrays.fill(keys, half, size, null);
-            size = half;
-            return rest;
-        }
-
-        /// Appends all pairs that ended after `revision` to `target`. Returns the bytes of the
-        /// others.
-        long copyTo(Chunk target, long revision) {
-            var left = 0L;
-            for (var i = 0; i < size; i++) {
-                if (ends[i] > revision) {
-                    target.insert(target.size, pair(i), keys[i], ends[i]);
-                } else {
-                    left += pair(i).heapBytes();
-                }
-            }
-            return left;
         }
     }
 }

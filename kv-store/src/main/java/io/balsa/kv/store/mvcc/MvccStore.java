@@ -39,7 +39,7 @@ public final class MvccStore {
     /// As in etcd, where a new store can be compacted at revision 0.
     static final long NEVER_COMPACTED = -1;
 
-    private static final int STEPS_AT_A_TIME = 64;
+    private static final int STEPS_AT_A_TIME = 8;
 
     /// @param latest an empty store, for the latest pairs. All others are in memory
     public MvccStore(OrderedStore latest) {
@@ -160,10 +160,11 @@ public final class MvccStore {
         if (oldLease != pair.lease()) {
             leases.move(pair.key(), oldLease, pair.lease());
         }
+        var change = new KeyChange(pair, old);
         if (old != null) {
-            history.add(old, pair.modRevision());
+            history.add(change);
         }
-        changes.add(new KeyChange(pair, old));
+        changes.add(change);
         unstored.onChange(pair, old);
     }
 

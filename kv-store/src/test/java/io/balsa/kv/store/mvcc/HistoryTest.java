@@ -3,6 +3,7 @@ package io.balsa.kv.store.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 
@@ -24,40 +25,42 @@ class HistoryTest {
 
     /// Few keys have long histories, which fill chunks of their own; many keys have short ones.
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, 2_000})
+    @ValueSource(ints = {1, 3, 100, 2_000})
     void findsWhatWasThereAtEachRevision(int keys) {
         var random = new SplittableRandom(keys);
         var latest = new TreeMap<Bytes, KeyValue>();
         var compacted = 0L;
-        for (var revision = 2L; revision < 6_000; revision++) {
+        for (var revision = 2L; revision < 12_000; revision++) {
             var key = Bytes.of("%04d".formatted(random.nextInt(keys)));
             var old = latest.remove(key);
             if (old != null) {
-                history.add(old, revision);
+                history.add(new KeyChange(KeyValue.deleted(key, revision), old));
                 all.add(new Old(old, revision));
             }
             if (random.nextInt(4) > 0) {
                 latest.put(key, new KeyValue(key, Bytes.EMPTY, revision, revision, 1));
             }
-            if (revision % 1_000 == 0) {
-                compacted = revision - random.nextInt(900);
+            if (revision % 4_000 == 0) {
+                compacted = revision - random.nextInt(3_900);
                 history.compact(compacted);
             }
             history.sweep();
-            if (revision % 50 == 0) {
+            if (revision % 100 == 0) {
                 var at = random.nextLong(compacted, revision + 1);
                 var from = Bytes.of("%04d".formatted(random.nextInt(keys)));
                 assertFinds(history.now(), at, KeyRange.ALL);
                 assertFinds(history.now(), at, KeyRange.of(from));
                 assertFinds(history.now(), at, KeyRange.from(from));
+                assertScansBack(from, at);
                 assertFinds(history.now(), at, new KeyRange(from, Bytes.of("1")));
             }
         }
         while (history.sweep()) {}
         var last = compacted;
         all.removeIf(old -> old.end() <= last);
-        assertThat(history.now().countMax(KeyRange.ALL)).isEqualTo(all.size());
-        history.compact(6_000);
+        assertThat(history.bytes())
+                .isEqualTo(all.stream().mapToLong(old -> old.pair().heapBytes()).sum());
+        history.compact(12_000);
         while (history.sweep()) {}
         assertThat(history.bytes()).isZero();
     }
@@ -87,7 +90,19 @@ class HistoryTest {
     private void add(int keys, long revision) {
         var key = Bytes.of("%04d".formatted(revision % keys));
         var begin = Math.max(1, revision - keys);
-        history.add(new KeyValue(key, Bytes.EMPTY, begin, begin, 1), revision);
+        var old = new KeyValue(key, Bytes.EMPTY, begin, begin, 1);
+        history.add(new KeyChange(KeyValue.deleted(key, revision), old));
+    }
+
+    private void assertScansBack(Bytes key, long revision) {
+        var shown = new ArrayList<Old>();
+        history.now().scanBack(key, revision, (pair, end) -> shown.add(new Old(pair, end)));
+
+        assertThat(shown.reversed())
+                .isEqualTo(
+                        all.stream()
+                                .filter(old -> old.end() > revision && old.pair().key().equals(key))
+                                .toList());
     }
 
     private void assertFinds(History.Moment moment, long revision, KeyRange keys) {
