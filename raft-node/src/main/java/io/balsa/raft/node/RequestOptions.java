@@ -2,7 +2,10 @@ package io.balsa.raft.node;
 
 import io.balsa.raft.node.runtime.Nanos;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
+import java.util.concurrent.Executor;
 
 /// Options for a request.
 ///
@@ -10,10 +13,12 @@ import java.time.Duration;
 /// @param patienceNanos how long to wait for the answer; 0 for the default,
 ///   [NodeLimits#requestNanosMax()]
 /// @param isUncopied are the commands used without a copy?
-public record RequestOptions(long term, long patienceNanos, boolean isUncopied) {
+/// @param reader runs the question of a read if the state machine is idle; null for none
+public record RequestOptions(
+        long term, long patienceNanos, boolean isUncopied, @Nullable Executor reader) {
     /// Any leader may accept the commands, they are copied, and the member's default limits the
     /// wait.
-    public static final RequestOptions DEFAULT = new RequestOptions(0, 0, false);
+    public static final RequestOptions DEFAULT = new RequestOptions(0, 0, false, null);
 
     public RequestOptions {
         if (term < 0 || patienceNanos < 0) {
@@ -26,13 +31,13 @@ public record RequestOptions(long term, long patienceNanos, boolean isUncopied) 
     /// Only the leader of `term` may accept the commands. Use this if a command depends on
     /// something that this leader told you. Otherwise it is refused with [RaftException.OtherTerm].
     public RequestOptions inTerm(long term) {
-        return new RequestOptions(term, patienceNanos, isUncopied);
+        return new RequestOptions(term, patienceNanos, isUncopied, reader);
     }
 
     /// Waits this long for the answer. After that, it is unknown whether a command was applied
     /// ([RaftException.OutcomeUnknown]), and a read fails with [RaftException.TimedOut].
     public RequestOptions within(Duration patience) {
-        return new RequestOptions(term, Math.max(1, Nanos.of(patience)), isUncopied);
+        return new RequestOptions(term, Math.max(1, Nanos.of(patience)), isUncopied, reader);
     }
 
     /// Uses the memory of the commands without a copy, for large commands that were encoded for
@@ -40,6 +45,16 @@ public record RequestOptions(long term, long patienceNanos, boolean isUncopied) 
     /// and the state machine read it later. If members read different bytes, their data differs for
     /// good.
     public RequestOptions uncopied() {
-        return new RequestOptions(term, patienceNanos, true);
+        return new RequestOptions(term, patienceNanos, true, reader);
+    }
+
+    /// Runs the question of a read on `reader` instead of the apply lane, if that has nothing to
+    /// do. For a caller whose own thread handles the answer, this saves waking another. The
+    /// question still has the state machine to itself.
+    ///
+    /// @param reader must accept a task without waiting, and must not run it on the calling thread,
+    ///   which may be the member's event loop
+    public RequestOptions readingOn(Executor reader) {
+        return new RequestOptions(term, patienceNanos, isUncopied, reader);
     }
 }

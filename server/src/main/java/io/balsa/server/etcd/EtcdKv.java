@@ -7,6 +7,7 @@ import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.port.EventLoops;
 import io.balsa.server.port.GrpcReplies;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.CompactionResponse;
@@ -39,7 +40,11 @@ public final class EtcdKv extends KVGrpc.KVImplBase {
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
         answer(
                 client,
-                () -> store.read(EtcdRequests.range(request), EtcdRequests.consistency(request)),
+                () ->
+                        store.read(
+                                EtcdRequests.range(request),
+                                EtcdRequests.consistency(request),
+                                EventLoops.current()),
                 (header, result) -> EtcdResponses.range(header, (RangeResult) result));
     }
 

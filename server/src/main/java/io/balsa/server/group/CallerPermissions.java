@@ -63,6 +63,15 @@ record CallerPermissions(KvStore store, Caller caller) {
         return objection((all, user) -> all.problem(user, RangeQuery.of(keys)));
     }
 
+    /// The same for a watch. It logs what it refuses.
+    @Nullable Problem watchObjection(KeyRange keys) {
+        var problem = readObjection(keys);
+        if (problem != null) {
+            AuditLog.call(caller, "watch " + keys, problem.message());
+        }
+        return problem;
+    }
+
     private static @Nullable Bytes noKeys(long lease, Bytes from) {
         return null;
     }

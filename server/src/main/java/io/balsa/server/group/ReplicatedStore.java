@@ -1,5 +1,7 @@
 package io.balsa.server.group;
 
+import static io.balsa.raft.node.RequestOptions.DEFAULT;
+
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command;
 import io.balsa.kv.store.Command.RenewLeases;
@@ -34,6 +36,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -47,7 +50,7 @@ import java.util.function.UnaryOperator;
 /// applied twice. Answers are futures that fail with a [RequestFailure]. Nothing here blocks.
 public final class ReplicatedStore {
     /// Each command is encoded for one proposal, so its memory need not be copied.
-    private static final RequestOptions ENCODED_FOR_IT = RequestOptions.DEFAULT.uncopied();
+    private static final RequestOptions ENCODED_FOR_IT = DEFAULT.uncopied();
 
     private final RaftNode<LazyResult> node;
     private final KvStore store;
@@ -200,11 +203,7 @@ public final class ReplicatedStore {
         if (permissions.certainlyInclude(command)) {
             return next.apply(named);
         }
-        return ask(
-                        replica ->
-                                Optional.ofNullable(
-                                        permissions.objection(replica.authorization(), command)),
-                        Consistency.LINEARIZABLE)
+        return latestObjection(all -> permissions.objection(all, command))
                 .thenCompose(problem ->
                         problem.isPresent() ? rejected(problem.get()) : next.apply(named));
     }
@@ -219,15 +218,18 @@ public final class ReplicatedStore {
             return CompletableFuture.completedFuture(true);
         }
         var permissions = permissions();
-        return ask(
-                        replica ->
-                                Optional.ofNullable(
-                                        permissions.objection(replica.authorization(), question)),
-                        Consistency.LINEARIZABLE)
+        return latestObjection(all -> permissions.objection(all, question))
                 .thenCompose(problem ->
                         problem.isPresent()
                                 ? CompletableFuture.failedFuture(RequestFailure.of(problem.get()))
                                 : CompletableFuture.completedFuture(true));
+    }
+
+    private CompletableFuture<Optional<Problem>> latestObjection(
+            Function<Authorization, @Nullable Problem> question) {
+        return ask(
+                replica -> Optional.ofNullable(question.apply(replica.authorization())),
+                Consistency.LINEARIZABLE);
     }
 
     private CallerPermissions permissions() {
@@ -249,14 +251,7 @@ public final class ReplicatedStore {
 
     /// The same for watches. It logs what it refuses.
     public Function<KeyRange, @Nullable Problem> watchObjections() {
-        var permissions = permissions();
-        return keys -> {
-            var problem = permissions.readObjection(keys);
-            if (problem != null) {
-                AuditLog.call(permissions.caller(), "watch " + keys, problem.message());
-            }
-            return problem;
-        };
+        return permissions()::watchObjection;
     }
 
     /// The users and roles, as far as this member knows.
@@ -361,7 +356,18 @@ public final class ReplicatedStore {
     ///
     /// @param query a range query, or a transaction that is read-only
     public CompletableFuture<StoreAnswer> read(Operation query, Consistency consistency) {
-        return ended(Access.READ, query, tryToRead(query, consistency));
+        return read(query, consistency, null);
+    }
+
+    /// The same. A single key in memory may be read on `reader`, which then has the answer at once.
+    public CompletableFuture<StoreAnswer> read(
+            Operation query, Consistency consistency, @Nullable Executor reader) {
+        var isQuick =
+                query instanceof RangeQuery range
+                        && range.keys().isSingle()
+                        && store.largestPairOnDisk() == 0;
+        var how = reader != null && isQuick ? DEFAULT.readingOn(reader) : DEFAULT;
+        return ended(Access.READ, query, tryToRead(query, consistency, how));
     }
 
     /// What became of a key since the store was compacted: see [KvStore#history].
@@ -386,7 +392,8 @@ public final class ReplicatedStore {
                                 .thenApply(result -> answer((KvResult) result)));
     }
 
-    private CompletableFuture<StoreAnswer> tryToRead(Operation query, Consistency consistency) {
+    private CompletableFuture<StoreAnswer> tryToRead(
+            Operation query, Consistency consistency, RequestOptions how) {
         var problem = validation.problem(query);
         if (problem.isPresent()) {
             return refused(problem.get(), () -> validation.sizeViolation(query));
@@ -395,6 +402,7 @@ public final class ReplicatedStore {
         return this.<LazyResult, StoreAnswer>ask(
                 permissions().ifIncluded(query, replica -> replica.read(query, limits)),
                 bounded(consistency),
+                how,
                 (outcome, answer) -> {
                     if (outcome instanceof KvResult ready) {
                         answer.complete(answer(ready));
@@ -426,16 +434,18 @@ public final class ReplicatedStore {
 
     /// Reads the store with any function, which must be fast, because everything else waits.
     public <T> CompletableFuture<T> ask(Function<KvStore, T> question, Consistency consistency) {
-        return this.<T, T>ask(question, consistency, (result, answer) -> answer.complete(result));
+        return this.<T, T>ask(
+                question, consistency, DEFAULT, (result, answer) -> answer.complete(result));
     }
 
     private <T, A> CompletableFuture<A> ask(
             Function<KvStore, T> question,
             Consistency consistency,
+            RequestOptions how,
             BiConsumer<T, CompletableFuture<A>> delivery) {
         var promised = consistency == Consistency.LINEARIZABLE ? options.strongest : consistency;
         Supplier<CompletableFuture<T>> attempt =
-                () -> node.read(promised, () -> question.apply(store));
+                () -> node.read(promised, () -> question.apply(store), how);
         return new RetryingRequest<>(
                         workers.deadlines,
                         promised == Consistency.LOCAL ? attempt : () -> unlessOutside(attempt),
@@ -456,7 +466,7 @@ public final class ReplicatedStore {
 
     /// Checks once whether a linearizable read can be served now.
     public CompletableFuture<Void> confirm(Duration within) {
-        var options = RequestOptions.DEFAULT.within(within);
+        var options = DEFAULT.within(within);
         return unlessOutside(() -> node.read(Consistency.LINEARIZABLE, () -> null, options))
                 .thenRun(restarted::end);
     }
@@ -469,13 +479,6 @@ public final class ReplicatedStore {
     /// Has the store reached its quota, so that puts are refused?
     public boolean isFull() {
         return store.isFull();
-    }
-
-    /// Has this member heard from a leader lately? Members that may not campaign name the last one
-    /// for ever.
-    public boolean hasLeader(long nanosMax) {
-        var state = node.state();
-        return state.leader() != null && state.leaderHeardNanosAgo() <= nanosMax;
     }
 
     /// The state of the group, as this member knows it.

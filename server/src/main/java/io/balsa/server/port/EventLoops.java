@@ -11,8 +11,12 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocal;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /// The threads for the clients' sockets: epoll where available, otherwise NIO.
 ///
@@ -20,10 +24,23 @@ import java.util.concurrent.CompletableFuture;
 /// an answer, because nothing is read then.
 ///
 /// @param listener the class of listening sockets for these threads
-record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> listener) {
+public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> listener) {
     private static final String THREAD_NAME = "client-port";
 
+    private static final FastThreadLocal<Executor> CURRENT = new FastThreadLocal<>();
+
+    /// Runs tasks on the present thread, later, if that serves clients' sockets; otherwise null.
+    public static @Nullable Executor current() {
+        return CURRENT.getIfExists();
+    }
+
     static EventLoops start(int threads) {
+        var loops = create(threads);
+        loops.group.forEach(loop -> loop.execute(() -> CURRENT.set(loop)));
+        return loops;
+    }
+
+    private static EventLoops create(int threads) {
         var factory = new DefaultThreadFactory(THREAD_NAME, true);
         return Epoll.isAvailable()
                 ? new EventLoops(

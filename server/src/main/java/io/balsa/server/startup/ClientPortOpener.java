@@ -1,6 +1,7 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.Address;
 import io.balsa.server.OpenPorts;
@@ -215,7 +216,7 @@ final class ClientPortOpener {
         var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
         var leader =
                 new LeaderRequirement(
-                        () -> store.hasLeader(config.timing().electionMinNanos()),
+                        () -> hasLeader(store.state()),
                         ELECTIONS_WITHOUT_A_LEADER * config.timing().electionMinNanos(),
                         clock);
         var locks = Locks.start(store, services.watches(), services.leases(), clock);
@@ -237,6 +238,13 @@ final class ClientPortOpener {
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, leader))
                 .toList();
+    }
+
+    /// Has this member heard from a leader lately? Members that may not campaign name the last one
+    /// for ever.
+    private boolean hasLeader(RaftState state) {
+        return state.leader() != null
+                && state.leaderHeardNanosAgo() <= config.timing().electionMinNanos();
     }
 
     private EtcdMaintenance maintenance(

@@ -8,6 +8,7 @@ import io.balsa.server.etcd.ByteStrings;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.port.EventLoops;
 import io.balsa.server.port.GrpcReplies;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
@@ -63,7 +64,7 @@ public final class KvService extends KVServiceGrpc.KVServiceImplBase {
             return store.write(operation, KvRequests.once(request));
         }
         refuseOnce(request, "a read");
-        return store.read(operation, KvRequests.consistency(request));
+        return store.read(operation, KvRequests.consistency(request), EventLoops.current());
     }
 
     private static void refuseOnce(ExecuteRequest request, String what) {

@@ -66,6 +66,7 @@ public final class Applier<R> {
     }
 
     private final Queue<Work<R>> queue = new ConcurrentLinkedQueue<>();
+    private final DirectReads direct = new DirectReads(this::isIdle, this::takeOver);
     private final Lane lane;
     private final AppliedState<R> state;
     private final LogStore store;
@@ -91,6 +92,9 @@ public final class Applier<R> {
 
     private volatile boolean isClosed;
 
+    /// What reads fail with once the lane has ended.
+    private volatile RaftException.@Nullable Stopped unread;
+
     /// @param found what there is on disk
     /// @param snapshots null if this member takes none
     public Applier(
@@ -98,7 +102,7 @@ public final class Applier<R> {
             PersistedState found,
             @Nullable SnapshotBuilder snapshots,
             Consumer<Throwable> onFailure) {
-        lane = setup.world().runtime().lane("apply", this::runAndTell);
+        lane = setup.world().runtime().lane("apply", () -> direct.without(this::runAndTell));
         state = new AppliedState<>(setup.machine(), setup.world().observer());
         store = setup.world().store();
         snapshotStore = setup.world().snapshots();
@@ -154,8 +158,25 @@ public final class Applier<R> {
         lane.wake();
     }
 
+    /// Runs reads when `index` is applied. Wake the lane if it [#hasWork] then.
     public void ask(long index, List<PendingRequest.Read<?>> queries) {
-        queue.add(new Work.Ask<>(index, queries));
+        if (index > answeredIndex || !direct.offer(queries)) {
+            queue.add(new Work.Ask<>(index, queries));
+        }
+    }
+
+    private boolean isIdle() {
+        return nextWork() == null && !isClosed && isLate == null;
+    }
+
+    /// Runs reads on the lane after all. The member may have ended since they were let in.
+    private void takeOver(List<PendingRequest.Read<?>> queries) {
+        queue.add(new Work.Ask<>(0, queries));
+        lane.wake();
+        var stopped = unread;
+        if (stopped != null) {
+            queries.forEach(query -> query.fail(stopped));
+        }
     }
 
     public boolean hasWork() {
@@ -370,13 +391,16 @@ public final class Applier<R> {
         return lane.closeWithin(nanos);
     }
 
+    /// Ends the lane. No read uses the state machine afterwards.
     public void close() {
         lane.close();
+        direct.without(() -> isClosed = true);
     }
 
     /// Fails everybody who still waits. Only call this when the lane has ended.
     public void refuseAll(RaftException.Stopped unanswered, RaftException.Stopped unread) {
         isClosed = true;
+        this.unread = unread;
         var rest = new ArrayDeque<>(queue);
         queue.clear();
         var callers = new ArrayList<Command<R>>();

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /// A request of a caller on this member, until it is answered. The inbox passes it on until it
@@ -77,18 +78,30 @@ public sealed interface PendingRequest {
     }
 
     /// A read of the state machine whose caller waits for the answer.
-    record Read<T>(Supplier<T> question, CompletableFuture<T> answer, long expiry)
+    ///
+    /// @param reader see [io.balsa.raft.node.RequestOptions#readingOn]; null for none
+    record Read<T>(
+            Supplier<T> question,
+            CompletableFuture<T> answer,
+            long expiry,
+            @Nullable Executor reader)
             implements PendingRequest {
 
-        /// Runs the read on the apply lane, unless nobody waits any more.
+        /// Runs the read and answers it, unless nobody waits any more.
         void ask() {
+            look().run();
+        }
+
+        /// Runs the read, unless nobody waits any more. Returns what gives the caller the answer.
+        Runnable look() {
             if (answer.isDone()) {
-                return;
+                return () -> {};
             }
             try {
-                answer.complete(detached(question.get()));
+                var found = detached(question.get());
+                return () -> answer.complete(found);
             } catch (RuntimeException | Error e) {
-                answer.completeExceptionally(e);
+                return () -> answer.completeExceptionally(e);
             }
         }
 

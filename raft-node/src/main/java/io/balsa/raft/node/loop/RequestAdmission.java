@@ -148,7 +148,7 @@ public final class RequestAdmission<R> {
     public <T> CompletableFuture<T> read(
             Consistency consistency, Supplier<T> question, RequestOptions options) {
         var answer = new CompletableFuture<T>();
-        var query = new PendingRequest.Read<>(question, answer, expiry(options));
+        var query = new PendingRequest.Read<>(question, answer, expiry(options), options.reader());
         var limit = reads.add(1, 0);
         if (limit != null) {
             query.fail(refused(limit.exceeded(), 1));

@@ -85,7 +85,8 @@ class ApplierTest {
         var known = expect(new EntryId(1, 1));
         var behind = expect(new EntryId(1, 2));
         var read = new CompletableFuture<String>();
-        applier.ask(2, List.of(new PendingRequest.Read<>(() -> "read", read, Long.MAX_VALUE)));
+        applier.ask(
+                2, List.of(new PendingRequest.Read<>(() -> "read", read, Long.MAX_VALUE, null)));
 
         applier.end(1);
         var late = expect(new EntryId(1, 3));

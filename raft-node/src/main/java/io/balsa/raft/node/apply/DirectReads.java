@@ -1,0 +1,87 @@
+package io.balsa.raft.node.apply;
+
+import io.balsa.raft.node.apply.PendingRequest.Read;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// Runs reads on their callers' threads while the apply lane is idle
+/// ([io.balsa.raft.node.RequestOptions#readingOn]). These threads never wait for the lane.
+final class DirectReads {
+    /// Who has it may use the state machine.
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private final BooleanSupplier mayRead;
+    private final Consumer<List<Read<?>>> lane;
+
+    /// @param mayRead has the lane done all its work, and does the member still run?
+    /// @param lane takes the reads that find the lane busy
+    DirectReads(BooleanSupplier mayRead, Consumer<List<Read<?>>> lane) {
+        this.mayRead = mayRead;
+        this.lane = lane;
+    }
+
+    /// Runs `task` while no read runs elsewhere.
+    void without(Runnable task) {
+        turn.lock();
+        try {
+            task.run();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /// Takes reads that need not wait for an entry, if all have the same reader.
+    boolean offer(List<Read<?>> queries) {
+        var reader = reader(queries);
+        if (reader == null || !mayRead.getAsBoolean()) {
+            return false;
+        }
+        try {
+            reader.execute(() -> answer(queries));
+            return true;
+        } catch (RejectedExecutionException _) {
+            return false;
+        }
+    }
+
+    private static @Nullable Executor reader(List<Read<?>> queries) {
+        var reader = queries.getFirst().reader();
+        for (var query : queries) {
+            if (!Objects.equals(reader, query.reader())) {
+                return null;
+            }
+        }
+        return reader;
+    }
+
+    /// The lane need not wait for the callbacks.
+    private void answer(List<Read<?>> queries) {
+        for (var i = 0; i < queries.size(); i++) {
+            var answer = lookIfIdle(queries.get(i));
+            if (answer == null) {
+                lane.accept(queries.subList(i, queries.size()));
+                return;
+            }
+            answer.run();
+        }
+    }
+
+    private @Nullable Runnable lookIfIdle(Read<?> query) {
+        if (turn.isHeldByCurrentThread() || !turn.tryLock()) {
+            return null;
+        }
+        try {
+            return mayRead.getAsBoolean() ? query.look() : null;
+        } finally {
+            turn.unlock();
+        }
+    }
+}

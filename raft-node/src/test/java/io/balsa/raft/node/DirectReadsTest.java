@@ -1,0 +1,124 @@
+package io.balsa.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
+
+/// Reads with [RequestOptions#readingOn]. The test's thread is the reader.
+class DirectReadsTest {
+    private final long beganNanos = System.nanoTime();
+    private final LocalGroup group = LocalGroup.of(1);
+    private final RaftNode<Integer> node = group.leader();
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final RequestOptions here = RequestOptions.DEFAULT.readingOn(tasks::add);
+
+    @AfterEach
+    void end() {
+        group.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LINEARIZABLE"})
+    void runOnTheReaderWhileNothingIsApplied(Consistency consistency) throws Exception {
+        Thread reader;
+        do { // The lane has a little to do of its own.
+            var read = handedOver(consistency, Thread::currentThread);
+            tasks.remove().run();
+            reader = read.get(60, SECONDS);
+        } while (!reader.equals(Thread.currentThread()) && isInTime());
+
+        assertThat(reader).isEqualTo(Thread.currentThread());
+    }
+
+    @Test
+    void areLeftToTheLaneIfThatHasBecomeBusy() throws Exception {
+        var read = handedOver(Consistency.LOCAL, Thread::currentThread);
+        var lane = new CompletableFuture<Thread>();
+        var goOn = new CompletableFuture<Boolean>();
+        var _ =
+                node.read(
+                        Consistency.LOCAL,
+                        () -> lane.complete(Thread.currentThread()) && goOn.join());
+        lane.get(60, SECONDS);
+
+        tasks.remove().run();
+
+        assertThat(read).isNotDone();
+        goOn.complete(true);
+        assertThat(read.get(60, SECONDS)).isEqualTo(lane.join());
+    }
+
+    @Test
+    void haveTheStateMachineToThemselves() throws Exception {
+        var applied = group.applied(1);
+        try (var reader = Executors.newSingleThreadExecutor()) {
+            for (var i = 0; i < 2_000; i++) {
+                var isSteady =
+                        node.read(
+                                Consistency.LOCAL,
+                                () -> {
+                                    var before = applied.size();
+                                    Thread.yield();
+                                    return applied.size() == before;
+                                },
+                                RequestOptions.DEFAULT.readingOn(reader));
+                node.propose(ByteBuffer.allocate(1)).get(60, SECONDS);
+                assertThat(isSteady.get(60, SECONDS)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void failIfTheMemberEndsBeforeTheReaderGetsToThem() throws Exception {
+        var read = handedOver(Consistency.LINEARIZABLE, () -> "read");
+        node.close();
+
+        tasks.remove().run();
+
+        assertThatThrownBy(() -> read.get(60, SECONDS))
+                .hasCauseInstanceOf(RaftException.Stopped.class);
+    }
+
+    @Test
+    void areAnsweredByTheLaneIfTheReaderHasEnded() throws Exception {
+        var ended = Executors.newSingleThreadExecutor();
+        ended.close();
+
+        var read =
+                node.read(
+                        Consistency.LINEARIZABLE,
+                        () -> "read",
+                        RequestOptions.DEFAULT.readingOn(ended));
+
+        assertThat(read.get(60, SECONDS)).isEqualTo("read");
+    }
+
+    /// A read that waits for the reader.
+    private <T> CompletableFuture<T> handedOver(Consistency consistency, Supplier<T> question) {
+        CompletableFuture<T> read;
+        do {
+            read = node.read(consistency, question, here);
+            while (!read.isDone() && tasks.isEmpty()) {
+                Thread.yield();
+            }
+        } while (tasks.isEmpty() && isInTime());
+        return read;
+    }
+
+    private boolean isInTime() {
+        return System.nanoTime() - beganNanos < LocalGroup.LONG.toNanos();
+    }
+}
