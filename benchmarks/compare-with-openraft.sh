@@ -10,5 +10,5 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
 cargo build -q --release --locked --manifest-path "$here/openraft/Cargo.toml"
-exec "$here/in-process.sh" contenders='balsa-in-memory;openraft' rounds=5 \
+exec "$here/in-process.sh" contenders='balsa-in-memory;balsa-one-thread;openraft' rounds=5 \
   program.openraft="$here/openraft/target/release/openraft-in-memory" "$@"

@@ -17,7 +17,8 @@ final class Contenders {
 
     private static final List<Contender> OWN =
             List.of(
-                    new BalsaInMemory(),
+                    new BalsaInMemory(false),
+                    new BalsaInMemory(true),
                     new BalsaOverSockets("balsa", TransportKind.TCP, false),
                     new BalsaOverSockets("balsa-grpc", TransportKind.GRPC, false),
                     new BalsaOverSockets("balsa-checked", TransportKind.TCP, true),

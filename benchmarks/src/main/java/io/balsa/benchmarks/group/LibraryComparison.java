@@ -131,7 +131,7 @@ public final class LibraryComparison {
                 System.out.printf(
                         "| %d | %s | %s | %.2f |%n",
                         clients, name, Measurement.row(turns), ratio(turns, first)));
-        return Ratios.rows(clients, Ratios.subject(list("contenders")), figures);
+        return Ratios.rows(clients, list("contenders"), figures);
     }
 
     private static double ratio(List<Measurement> turns, List<Measurement> first) {

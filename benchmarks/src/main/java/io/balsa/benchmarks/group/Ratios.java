@@ -1,9 +1,10 @@
 package io.balsa.benchmarks.group;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The ratios of one candidate to each of the others in the same round: the median of the rounds,
@@ -13,21 +14,17 @@ final class Ratios {
 
     private Ratios() {}
 
-    /// The candidate that is compared with the others: the first one of Balsa, or else the first of
-    /// all.
-    static String subject(List<String> names) {
-        return names.stream()
-                .filter(name -> name.startsWith("balsa"))
-                .findFirst()
-                .orElse(names.getFirst());
-    }
-
-    /// One row for each of the others.
-    static String rows(int clients, String subject, Map<String, List<Measurement>> turns) {
-        return turns.entrySet().stream()
-                .filter(other -> !other.getKey().equals(subject))
-                .map(other -> row(clients, subject, other.getKey(), turns))
-                .collect(Collectors.joining("\n"));
+    /// One row for each candidate of Balsa with each other one. Without Balsa, the first candidate
+    /// takes its place.
+    static String rows(int clients, List<String> names, Map<String, List<Measurement>> turns) {
+        var own = names.stream().filter(name -> name.startsWith("balsa")).toList();
+        var others = new ArrayList<>(names);
+        var rows = new StringJoiner("\n");
+        for (var subject : own.isEmpty() ? List.of(names.getFirst()) : own) {
+            others.remove(subject);
+            others.forEach(other -> rows.add(row(clients, subject, other, turns)));
+        }
+        return rows.toString();
     }
 
     private static String row(

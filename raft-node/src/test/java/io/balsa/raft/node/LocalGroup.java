@@ -48,6 +48,15 @@ public final class LocalGroup implements AutoCloseable {
         return of(size, NodeLimits.DEFAULT);
     }
 
+    /// The same with one runtime for all members.
+    public static LocalGroup of(int size, NodeRuntime runtime) {
+        var group = new LocalGroup(NodeLimits.DEFAULT, _ -> new MemoryLog());
+        for (var id = size; id >= 1; id--) {
+            group.start(id, id == 1 ? voters(size) : null, runtime);
+        }
+        return group;
+    }
+
     static LocalGroup of(int size, NodeLimits limits) {
         return of(size, limits, _ -> new MemoryLog());
     }

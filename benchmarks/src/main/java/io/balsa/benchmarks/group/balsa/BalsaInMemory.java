@@ -4,32 +4,47 @@ import io.balsa.benchmarks.group.Contender;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.runtime.ExecutorRuntime;
+import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 
 /// The setup that OpenRaft has published: logs in memory, messages as function calls, and a state
 /// machine that does nothing.
-public final class BalsaInMemory implements Contender {
+///
+/// @param isOneThread do all members share a thread? Otherwise each lane has its own
+public record BalsaInMemory(boolean isOneThread) implements Contender {
     @Override
     public String name() {
-        return "balsa-in-memory";
+        return isOneThread ? "balsa-one-thread" : "balsa-in-memory";
     }
 
     @Override
     public String setUp() {
         return "RaftNode, in-memory log, function calls, no-op state machine; nothing is durable; "
+                + (isOneThread ? "one thread for all; " : "")
                 + InProcessMembers.TIMES;
     }
 
     @Override
     public Group start(Path folder) throws IOException {
         var network = new InProcessNetwork();
+        var shared =
+                new ExecutorRuntime(
+                        Executors.newSingleThreadScheduledExecutor(
+                                Thread.ofPlatform().daemon().factory()));
         var world =
                 new InProcessMembers.World() {
                     @Override
                     public Transport transport(MemberId member) {
                         return network.transport(member);
+                    }
+
+                    @Override
+                    public NodeRuntime runtime(MemberId member) {
+                        return isOneThread ? shared : InProcessMembers.World.super.runtime(member);
                     }
 
                     @Override

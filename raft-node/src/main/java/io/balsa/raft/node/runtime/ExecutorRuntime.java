@@ -1,0 +1,136 @@
+package io.balsa.raft.node.runtime;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// A [NodeRuntime] whose lanes share the threads of an executor. Any number of members may use it.
+///
+/// Lanes that follow each other on one thread wake no other. With logs in memory, a single thread
+/// answers a lone caller fastest. But a lane that waits for a disk or a state machine keeps its
+/// thread, and if none is left, heartbeats are late. So members with disks want a [ThreadRuntime].
+///
+/// @param executor must run until the members are closed
+public record ExecutorRuntime(ScheduledExecutorService executor) implements NodeRuntime {
+    private static final Logger LOG = LoggerFactory.getLogger(ExecutorRuntime.class);
+
+    @Override
+    public long now() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void callBack(Runnable answer) {
+        Thread.startVirtualThread(answer);
+    }
+
+    @Override
+    public Lane lane(String name, Runnable task) {
+        return new SharedLane(executor, name, task);
+    }
+
+    private static final class SharedLane implements Lane {
+        private final ScheduledExecutorService executor;
+        private final String name;
+        private final Runnable task;
+        private final ReentrantLock running = new ReentrantLock();
+
+        /// The requests that no run has served yet. Who makes the first one starts the run.
+        private final AtomicInteger requests = new AtomicInteger();
+
+        private volatile boolean isClosed;
+        private volatile @Nullable Future<?> timer;
+        private long timerNanos;
+
+        SharedLane(ScheduledExecutorService executor, String name, Runnable task) {
+            this.executor = executor;
+            this.name = name;
+            this.task = task;
+        }
+
+        @Override
+        public void wake() {
+            if (!isClosed && requests.getAndIncrement() == 0) {
+                executor.execute(this::run);
+            }
+        }
+
+        private void run() {
+            var served = requests.get();
+            running.lock();
+            try {
+                if (!isClosed) {
+                    task.run();
+                }
+            } catch (RuntimeException | Error e) {
+                isClosed = true;
+                LOG.error("the lane {} ends by mistake", name, e);
+            } finally {
+                running.unlock();
+            }
+            if (requests.addAndGet(-served) > 0 && !isClosed) {
+                executor.execute(this::run);
+            }
+        }
+
+        /// An earlier timer is left as it is: a run too many is cheaper than a timer for each run.
+        @Override
+        public void wakeAt(long nanos) {
+            var now = System.nanoTime();
+            var isEarlyEnough = timer != null && timerNanos - now > 0 && timerNanos - nanos <= 0;
+            if (nanos != Long.MAX_VALUE && !isEarlyEnough) {
+                cancelTimer();
+                timerNanos = nanos;
+                timer = executor.schedule(this::wake, nanos - now, NANOSECONDS);
+            }
+        }
+
+        private void cancelTimer() {
+            var set = timer;
+            if (set != null) {
+                set.cancel(false);
+            }
+        }
+
+        @Override
+        public void close() {
+            closeWithin(Long.MAX_VALUE);
+        }
+
+        @Override
+        public boolean closeWithin(long nanos) {
+            isClosed = true;
+            var begun = System.nanoTime();
+            var isInterrupted = false;
+            try {
+                while (true) {
+                    try {
+                        return awaitRun(nanos - (System.nanoTime() - begun));
+                    } catch (InterruptedException _) {
+                        isInterrupted = true;
+                    }
+                }
+            } finally {
+                cancelTimer();
+                if (isInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        private boolean awaitRun(long nanos) throws InterruptedException {
+            var hasEnded = running.tryLock(nanos, NANOSECONDS);
+            if (hasEnded) {
+                running.unlock();
+            }
+            return hasEnded;
+        }
+    }
+}
