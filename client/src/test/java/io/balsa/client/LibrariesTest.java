@@ -9,23 +9,29 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// No library reaches the users of the client unnoticed.
 class LibrariesTest {
     private static final Pattern LIBRARY = Pattern.compile("(?m)^ +([\\w.-]+):([\\w.-]+):");
 
-    @Test
-    void thePageCountsAndListsThem() throws Exception {
+    /// Each with its group and its name.
+    static List<MatchResult> libraries() throws Exception {
         var list =
                 requireNonNull(
                         LibrariesTest.class.getResource("/libraries.txt"), "Maven writes it");
-        var libraries =
-                LIBRARY.matcher(Files.readString(Path.of(list.toURI())))
-                        .results()
-                        .sorted(comparing(library -> library.group(2)))
-                        .toList();
+        return LIBRARY.matcher(Files.readString(Path.of(list.toURI())))
+                .results()
+                .sorted(comparing(library -> library.group(2)))
+                .toList();
+    }
+
+    @Test
+    void thePageCountsAndListsThem() throws Exception {
+        var libraries = libraries();
         var groups = new TreeMap<String, String>();
         for (var library : libraries) {
             groups.merge(library.group(1), library.group(2), "%s`, `%s"::formatted);

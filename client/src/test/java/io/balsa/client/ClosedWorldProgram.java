@@ -1,0 +1,46 @@
+package io.balsa.client;
+
+import io.balsa.tls.Credentials;
+import io.balsa.tls.TlsFiles;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+/// Uses calls, streams, errors and TLS, so that [ReflectionTrace] sees what the client's libraries
+/// find by name.
+final class ClosedWorldProgram {
+    private ClosedWorldProgram() {}
+
+    /// @param arguments a member without TLS, one with it, and the file of its authority
+    public static void main(String[] arguments) throws Exception {
+        use(ClientOptions.of(arguments[0]));
+        try (var credentials = Credentials.once(new TlsFiles(null, Path.of(arguments[2])))) {
+            use(
+                    ClientOptions.of(arguments[1])
+                            .withSecurity(new ConnectionSecurity.Tls(credentials)));
+        }
+    }
+
+    private static void use(ClientOptions options) throws InterruptedException {
+        var hasChanged = new CountDownLatch(1);
+        try (var client = BalsaClient.of(options.within(Duration.ofSeconds(60)));
+                var settings =
+                        client.recipes().configuration("shop/", all -> all.number("stock", 0));
+                var lock = client.recipes().lock("backup").acquire()) {
+            settings.onChange(_ -> hasChanged.countDown());
+            client.keys()
+                    .commit(
+                            Transaction.when(lock.stillHeld())
+                                    .then(Operation.put("shop/stock", "3")));
+            hasChanged.await();
+            client.admin().status(options.endpoints().getFirst());
+            try {
+                client.keys().put("shop/stock", "4", Long.MAX_VALUE);
+                throw new IllegalStateException("there is no such lease");
+            } catch (CallFailure _) {
+                // The details of an error have been read.
+            }
+        }
+    }
+}
