@@ -28,11 +28,11 @@ await_group "$balsa,$etcd"
 "$tree/balsa" bench get --clients 16 --duration 10s --endpoints "$balsa" >/dev/null
 "$tree/balsa" bench put --clients 256 --duration 5s --endpoints "$etcd" >/dev/null
 
-# compare CLIENTS LOAD …
+# compare CLIENTS LOAD …. The load generator is a new Java program each time, and must be warm, too.
 compare() {
   printf '\n== %s, %s clients\n' "${*:2}" "$1"
   "$tree/balsa" bench "${@:2}" --clients "$1" --duration "$duration" --warmup 200ms --no-fill \
-    --warmup-rounds 2 --rounds "$rounds" --interleave "balsa=$balsa,etcd=$etcd"
+    --warmup-rounds 4 --warmup-clients 256 --rounds "$rounds" --interleave "balsa=$balsa,etcd=$etcd"
 }
 
 echo "$("$program" --version | head -1); $(nproc) cores; $rounds rounds of $duration each; load over all members"

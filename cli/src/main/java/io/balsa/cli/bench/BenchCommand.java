@@ -70,6 +70,12 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Rounds before those, which do not count: this program is slow at first.")
     private int warmUpRounds;
 
+    @Option(
+            names = "--warmup-clients",
+            description =
+                    "Clients in those rounds, if more than --clients: many warm it up sooner.")
+    private int warmUpClients;
+
     @Override
     public Integer call() throws InterruptedException {
         return interleave.isEmpty() ? one() : compare(Target.parseAll(interleave));
@@ -95,11 +101,13 @@ public final class BenchCommand implements Callable<Integer> {
             throw CommandLineFailure.usage(
                     "--interleave takes at least two targets, and --rounds 1 or more");
         }
+        LoadOptions.requireWithin("--warmup-clients", warmUpClients, 0, LoadOptions.CLIENTS_MAX);
         var all = new ArrayList<List<BenchResult>>();
         var endpointsMax = targets.stream().mapToInt(t -> t.endpoints().size()).max().orElse(1);
         var plan = plan(endpointsMax);
         for (var round = 0; round < Math.max(0, warmUpRounds) + rounds; round++) {
-            all.add(round(targets, plan, round));
+            var load = round < warmUpRounds ? plan.withAtLeast(warmUpClients) : plan;
+            all.add(round(targets, load, round));
         }
         var names = targets.stream().map(Target::name).toList();
         var comparison = new Comparison(names, all.subList(all.size() - rounds, all.size()));

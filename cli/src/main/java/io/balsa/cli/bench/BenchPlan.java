@@ -26,6 +26,17 @@ record BenchPlan(
         return new BenchPlan(workload, null, load, length, security);
     }
 
+    /// The same plan with so many clients, unless it has more.
+    BenchPlan withAtLeast(int clients) {
+        var more =
+                new Load(
+                        Math.max(clients, load.clients),
+                        load.connections,
+                        load.threads,
+                        load.patience);
+        return new BenchPlan(workload, fill, more, length, security);
+    }
+
     /// The plan, to be stored with the result.
     ObjectNode json() {
         var json = Json.object();

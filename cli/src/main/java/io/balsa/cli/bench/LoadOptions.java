@@ -10,7 +10,7 @@ import java.time.Duration;
 /// The options for how much load to generate, and for how long.
 final class LoadOptions {
     /// Limits memory. Far more than one generator can handle.
-    private static final int CLIENTS_MAX = 1_000_000;
+    static final int CLIENTS_MAX = 1_000_000;
 
     @Option(
             names = {"-c", "--clients"},
@@ -73,7 +73,7 @@ final class LoadOptions {
                 : new BenchPlan.Length(warmup, Duration.ofNanos(Long.MAX_VALUE / 2), requests);
     }
 
-    private static void requireWithin(String option, int value, int min, int max) {
+    static void requireWithin(String option, int value, int min, int max) {
         if (value < min || value > max) {
             throw CommandLineFailure.usage(
                     "%s must be %d to %d, not %d".formatted(option, min, max, value));
