@@ -148,19 +148,23 @@ final class RunningServer implements AutoCloseable {
         private final LongAdder answered = new LongAdder();
         private final Semaphore ended = new Semaphore(0);
         private volatile long endNanos;
+        private volatile Status failure = Status.OK;
 
         Writers(MethodDescriptor<Q, A> method, List<Q> requests) {
             this.method = method;
             this.requests = requests;
         }
 
-        /// Returns the number of requests that succeeded.
+        /// Returns the number of requests.
         long run(int inFlight, long nanos) throws InterruptedException {
             endNanos = System.nanoTime() + nanos;
             for (var i = 0; i < inFlight; i++) {
                 next();
             }
             ended.acquire(inFlight);
+            if (!failure.isOk()) {
+                throw new IllegalStateException("%s failed a write: %s".formatted(name, failure));
+            }
             return answered.sum();
         }
 
@@ -176,6 +180,8 @@ final class RunningServer implements AutoCloseable {
         public void onClose(Status status, Metadata trailers) {
             if (status.isOk()) {
                 answered.increment();
+            } else {
+                failure = status;
             }
             if (status.isOk() && System.nanoTime() < endNanos) {
                 next();
