@@ -43,6 +43,9 @@ public final class Leases {
     /// The pause before the next step of a revocation, if there was no memory for it.
     private static final long STEP_DELAY_MILLIS = 50;
 
+    /// For a minute.
+    private static final int STEP_TRIES_MAX = 1_200;
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final ReplicatedStore store;
@@ -140,7 +143,7 @@ public final class Leases {
     /// lease may be gone before the next one.
     private CompletableFuture<StoreAnswer> finish(long id, StoreAnswer last) {
         return last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0
-                ? nextStep(id)
+                ? nextStep(id, STEP_TRIES_MAX)
                         .thenCompose(next ->
                                 next.result() instanceof Rejected(var revision, _)
                                         ? CompletableFuture.completedFuture(gone(next, revision))
@@ -148,14 +151,15 @@ public final class Leases {
                 : CompletableFuture.completedFuture(last);
     }
 
-    /// The lease has ended already, so its client is not told to try again.
-    private CompletableFuture<StoreAnswer> nextStep(long id) {
+    /// The lease has ended already, so its client is told to try again only after a long time.
+    private CompletableFuture<StoreAnswer> nextStep(long id, int tries) {
         return store.execute(new RevokeLease(id))
                 .exceptionallyComposeAsync(
                         failure ->
                                 FailureCauses.of(failure) instanceof RequestFailure known
                                                 && known.category() == FailureCategory.OVERLOADED
-                                        ? nextStep(id)
+                                                && tries > 1
+                                        ? nextStep(id, tries - 1)
                                         : CompletableFuture.failedFuture(failure),
                         CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
     }
