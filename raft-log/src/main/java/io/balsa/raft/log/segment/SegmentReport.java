@@ -16,9 +16,12 @@ import java.util.LongSummaryStatistics;
 /// @param firstIndex the lowest index of these entries; 0 if there are none
 /// @param lastIndex the highest index of these entries; 0 if there are none
 /// @param damage each damaged place, with the entries around it. If the header of the file is
-///   damaged or the file is cut off, nothing after that is looked at
+///   damaged, the file is cut off, or a hundred places are damaged, nothing after that is looked at
 public record SegmentReport(
         String file, long entries, long firstIndex, long lastIndex, List<String> damage) {
+    /// The search for the next sound frame may read all the rest of the file, for each of them.
+    private static final int PLACES_MAX = 100;
+
     /// The files of a log, in order.
     public static List<String> files(Disk disk) throws IOException {
         return disk.list().stream().filter(Segment::isName).toList();
@@ -44,7 +47,7 @@ public record SegmentReport(
             throws IOException {
         var scan = new SegmentScan(segment);
         var before = segment.header().lastEntry().index();
-        while (true) {
+        while (damage.size() < PLACES_MAX) {
             try {
                 var frame = scan.next();
                 if (frame == null) {
@@ -61,6 +64,7 @@ public record SegmentReport(
                 }
             }
         }
+        damage.add("The rest of the file was not looked at.");
     }
 
     private static String around(long before, @Nullable FrameMarker next) {
