@@ -12,6 +12,8 @@ import java.util.concurrent.CountDownLatch;
 final class ClosedWorldProgram {
     private ClosedWorldProgram() {}
 
+    /// Ends normally if all went well.
+    ///
     /// @param arguments a member without TLS, one with it, and the file of its authority
     public static void main(String[] arguments) throws Exception {
         use(ClientOptions.of(arguments[0]));
