@@ -1,7 +1,6 @@
 package io.balsa.kv.store.mvcc;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 
@@ -29,16 +28,16 @@ public final class History {
     /// The next chunk to look through for pairs that nobody can read any more.
     private int unswept = Integer.MAX_VALUE;
 
-    /// Adds the pair that the latest change has overwritten or deleted.
-    void add(KeyChange change) {
+    /// Adds a pair that was there until `end`, the revision of the latest change.
+    void add(KeyValue pair, long end) {
         frozen = null;
         if (chunks.isEmpty()) {
             chunks.add(new HistoryChunk(generation));
         }
-        var index = now.indexOfChunk(change.key(), Long.MAX_VALUE);
+        var index = now.indexOfChunk(pair.key(), end);
         var chunk = own(index);
-        chunk.add(change);
-        bytes += HistoryChunk.pair(change).heapBytes();
+        chunk.add(pair, end);
+        bytes += pair.heapBytes();
         if (chunk.isFull()) {
             chunks.add(index + 1, chunk.split());
             if (index < unswept && unswept < chunks.size()) {

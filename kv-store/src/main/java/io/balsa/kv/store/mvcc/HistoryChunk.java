@@ -1,28 +1,22 @@
 package io.balsa.kv.store.mvcc;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyValue;
 
 import java.util.Arrays;
 
 /// A part of the [History]: the old pairs of neighbouring keys.
 ///
-/// Each place has some versions of one key, the oldest first; a key with many has several places.
-/// So most changes are appended to a place, and move nothing. A version is kept as the change that
-/// ended it, which the log of changes has anyway. Its end is the revision of that change.
+/// Each place has some versions of one key, the oldest first, of which each was overwritten by the
+/// next. A key with many versions, or several lives, has several places. So most pairs are appended
+/// to a place, and move nothing.
 final class HistoryChunk {
     private static final int PLACES_MAX = 128;
     private static final int VERSIONS_MAX = 32;
 
     private final long generation;
 
-    /// A copy of this chunk shares the arrays of the places. It only appends to them, which this
-    /// one does not see, because it has its own `counts`.
-    private KeyChange[][] versions = new KeyChange[8][];
-
+    private KeyValue[][] versions = new KeyValue[8][];
     private int[] counts = new int[8];
 
     /// The key and the newest end of each place, so that a search reads no version.
@@ -43,24 +37,20 @@ final class HistoryChunk {
         this.generation = generation;
     }
 
-    /// The pair that a change has ended.
-    static KeyValue pair(KeyChange change) {
-        return requireNonNull(change.previous());
-    }
-
-    private static long end(KeyChange change) {
-        return change.pair().modRevision();
-    }
-
     long generation() {
         return generation;
     }
 
-    /// The same pairs in a chunk that may be changed in another generation. This one must not
-    /// change any more.
+    /// The same pairs in a chunk that may be changed in another generation. The two share only
+    /// arrays that are full, so this one keeps no later pairs in memory.
     HistoryChunk copy(long generation) {
         var copy = new HistoryChunk(generation);
         copy.versions = versions.clone();
+        for (var place = 0; place < size; place++) {
+            if (counts[place] < versions[place].length) {
+                copy.versions[place] = versions[place].clone();
+            }
+        }
         copy.counts = counts.clone();
         copy.keys = keys.clone();
         copy.ends = ends.clone();
@@ -131,7 +121,14 @@ final class HistoryChunk {
 
     /// The first pair of a place to end after `revision`. There must be one.
     KeyValue firstAfter(int place, long revision) {
-        return pair(versions[place][countUntil(place, revision)]);
+        return versions[place][countUntil(place, revision)];
+    }
+
+    /// The revision that overwrote or deleted a version.
+    private long end(int place, int version) {
+        return version + 1 < counts[place]
+                ? versions[place][version + 1].modRevision()
+                : ends[place];
     }
 
     /// How many versions of a place did not end after `revision`.
@@ -140,7 +137,7 @@ final class HistoryChunk {
         var high = counts[place];
         while (low < high) {
             var middle = (low + high) >>> 1;
-            if (end(versions[place][middle]) <= revision) {
+            if (end(place, middle) <= revision) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -153,32 +150,35 @@ final class HistoryChunk {
     /// earlier ones are wanted, too.
     boolean scanBack(int place, long revision, History.EndVisitor visitor) {
         for (var i = counts[place] - 1; i >= 0; i--) {
-            var change = versions[place][i];
-            if (end(change) <= revision || !visitor.visit(pair(change), end(change))) {
+            var end = end(place, i);
+            if (end <= revision || !visitor.visit(versions[place][i], end)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Adds what the latest change has ended.
-    void add(KeyChange change) {
-        var last = place(change.key(), Long.MAX_VALUE) - 1;
-        if (last < 0 || counts[last] == VERSIONS_MAX || !hasKey(last, change.key())) {
-            insert(last + 1, new KeyChange[] {change}, 1);
+    /// Adds a pair that was there until `end`, the revision of the latest change.
+    void add(KeyValue pair, long end) {
+        var last = place(pair.key(), Long.MAX_VALUE) - 1;
+        if (last < 0
+                || counts[last] == VERSIONS_MAX
+                || ends[last] != pair.modRevision()
+                || !hasKey(last, pair.key())) {
+            insert(last + 1, new KeyValue[] {pair}, 1, end);
             return;
         }
         if (counts[last] == versions[last].length) {
             versions[last] =
                     Arrays.copyOf(versions[last], Math.min(4 * counts[last], VERSIONS_MAX));
         }
-        versions[last][counts[last]++] = change;
-        newestEnd = end(change);
-        ends[last] = newestEnd;
+        versions[last][counts[last]++] = pair;
+        ends[last] = end;
+        newestEnd = end;
     }
 
-    /// Makes a new place for the first `count` of some versions.
-    private void insert(int place, KeyChange[] some, int count) {
+    /// Makes a new place for the first `count` of some versions, of which the last ended at `end`.
+    private void insert(int place, KeyValue[] some, int count, long end) {
         if (size == keys.length) {
             versions = Arrays.copyOf(versions, 2 * size);
             counts = Arrays.copyOf(counts, 2 * size);
@@ -192,14 +192,14 @@ final class HistoryChunk {
         size++;
         versions[place] = some;
         counts[place] = count;
-        keys[place] = pair(some[0]).key().array();
-        ends[place] = end(some[count - 1]);
+        keys[place] = some[0].key().array();
+        ends[place] = end;
         if (place == 0) {
             firstKey = keys[0];
-            firstEnd = end(some[0]);
+            firstEnd = end(0, 0);
         }
-        oldestEnd = Math.min(oldestEnd, end(some[0]));
-        newestEnd = Math.max(newestEnd, ends[place]);
+        oldestEnd = Math.min(oldestEnd, end(place, 0));
+        newestEnd = Math.max(newestEnd, end);
     }
 
     /// Leaves the first half here, and returns the second.
@@ -207,7 +207,7 @@ final class HistoryChunk {
         var rest = new HistoryChunk(generation);
         var half = size / 2;
         for (var i = half; i < size; i++) {
-            rest.insert(rest.size, versions[i], counts[i]);
+            rest.insert(rest.size, versions[i], counts[i], ends[i]);
         }
         Arrays.fill(versions, half, size, null);
         Arrays.fill(keys, half, size, null);
@@ -216,18 +216,18 @@ final class HistoryChunk {
     }
 
     /// Appends all pairs that ended after `revision` to `target`, and returns the bytes of the
-    /// others. This chunk must not change any more.
+    /// others.
     long copyTo(HistoryChunk target, long revision) {
         var left = 0L;
         for (var place = 0; place < size; place++) {
             var all = versions[place];
             var gone = countUntil(place, revision);
             for (var i = 0; i < gone; i++) {
-                left += pair(all[i]).heapBytes();
+                left += all[i].heapBytes();
             }
             if (gone < counts[place]) {
-                var kept = gone == 0 ? all : Arrays.copyOfRange(all, gone, counts[place]);
-                target.insert(target.size, kept, counts[place] - gone);
+                var kept = Arrays.copyOfRange(all, gone, counts[place]);
+                target.insert(target.size, kept, kept.length, ends[place]);
             }
         }
         return left;

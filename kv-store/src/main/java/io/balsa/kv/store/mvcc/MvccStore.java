@@ -160,11 +160,10 @@ public final class MvccStore {
         if (oldLease != pair.lease()) {
             leases.move(pair.key(), oldLease, pair.lease());
         }
-        var change = new KeyChange(pair, old);
         if (old != null) {
-            history.add(change);
+            history.add(old, pair.modRevision());
         }
-        changes.add(change);
+        changes.add(new KeyChange(pair, old));
         unstored.onChange(pair, old);
     }
 

@@ -3,7 +3,6 @@ package io.balsa.kv.store.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 
@@ -34,7 +33,7 @@ class HistoryTest {
             var key = Bytes.of("%04d".formatted(random.nextInt(keys)));
             var old = latest.remove(key);
             if (old != null) {
-                history.add(new KeyChange(KeyValue.deleted(key, revision), old));
+                history.add(old, revision);
                 all.add(new Old(old, revision));
             }
             if (random.nextInt(4) > 0) {
@@ -91,7 +90,7 @@ class HistoryTest {
         var key = Bytes.of("%04d".formatted(revision % keys));
         var begin = Math.max(1, revision - keys);
         var old = new KeyValue(key, Bytes.EMPTY, begin, begin, 1);
-        history.add(new KeyChange(KeyValue.deleted(key, revision), old));
+        history.add(old, revision);
     }
 
     private void assertScansBack(Bytes key, long revision) {
