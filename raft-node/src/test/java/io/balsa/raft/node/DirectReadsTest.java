@@ -84,12 +84,25 @@ class DirectReadsTest {
     @Test
     void failIfTheMemberEndsBeforeTheReaderGetsToThem() throws Exception {
         var read = handedOver(Consistency.LINEARIZABLE, () -> "read");
-        node.close();
 
-        tasks.remove().run();
+        node.close();
 
         assertThatThrownBy(() -> read.get(60, SECONDS))
                 .hasCauseInstanceOf(RaftException.Stopped.class);
+    }
+
+    @Test
+    void expireIfTheReaderHangs() {
+        var runtime = new ManualRuntime();
+        try (var alone = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
+            runtime.pass(LocalGroup.LONG.toNanos());
+            var read = alone.node(1).read(Consistency.LOCAL, () -> "read", here);
+            assertThat(tasks).hasSize(1);
+
+            runtime.pass(2 * NodeLimits.DEFAULT.requestNanosMax());
+
+            assertThat(read.exceptionNow()).isInstanceOf(RaftException.TimedOut.class);
+        }
     }
 
     @Test

@@ -44,6 +44,9 @@ public final class Applier<R> {
     /// How much is read from disk at once when catching up after a restart.
     private static final long READ_BYTES_MAX = 4 << 20;
 
+    /// Callbacks can add work without end, and the lane may share its thread with others.
+    private static final int WORK_OF_A_RUN_MAX = 1_024;
+
     /// Work for the apply lane.
     sealed interface Work<R> {
         /// The entries from `first` on are the commands of these callers.
@@ -91,9 +94,6 @@ public final class Applier<R> {
     private volatile @Nullable BooleanSupplier isLate;
 
     private volatile boolean isClosed;
-
-    /// What reads fail with once the lane has ended.
-    private volatile RaftException.@Nullable Stopped unread;
 
     /// @param found what there is on disk
     /// @param snapshots null if this member takes none
@@ -169,14 +169,10 @@ public final class Applier<R> {
         return nextWork() == null && !isClosed && isLate == null;
     }
 
-    /// Runs reads on the lane after all. The member may have ended since they were let in.
+    /// Runs reads on the lane after all.
     private void takeOver(List<PendingRequest.Read<?>> queries) {
         queue.add(new Work.Ask<>(0, queries));
         lane.wake();
-        var stopped = unread;
-        if (stopped != null) {
-            queries.forEach(query -> query.fail(stopped));
-        }
     }
 
     public boolean hasWork() {
@@ -211,6 +207,11 @@ public final class Applier<R> {
     public void expireReads(long now) {
         expireReads(current, now);
         queue.forEach(work -> expireReads(work, now));
+    }
+
+    /// The same for those that wait for the threads of their callers.
+    void expireDirectReads(long now) {
+        direct.expire(now);
     }
 
     private static void expireReads(@Nullable Work<?> work, long now) {
@@ -252,14 +253,23 @@ public final class Applier<R> {
 
     private void runAndTell() {
         run();
-        onRun.run();
+        try {
+            onRun.run();
+        } catch (RuntimeException | Error e) {
+            isClosed = true; // At once, because the state may be wrong.
+            throw e;
+        }
     }
 
     /// One run of the lane.
     public void run() {
         thread = Thread.currentThread();
         try {
-            while (!isClosed && !mustLeave()) {
+            for (var done = 0; !isClosed && !mustLeave(); done++) {
+                if (done == WORK_OF_A_RUN_MAX && isLate == null) {
+                    lane.wake();
+                    return;
+                }
                 var work = queue.poll();
                 if (work == null) {
                     return;
@@ -400,7 +410,7 @@ public final class Applier<R> {
     /// Fails everybody who still waits. Only call this when the lane has ended.
     public void refuseAll(RaftException.Stopped unanswered, RaftException.Stopped unread) {
         isClosed = true;
-        this.unread = unread;
+        direct.refuseAll(unread);
         var rest = new ArrayDeque<>(queue);
         queue.clear();
         var callers = new ArrayList<Command<R>>();

@@ -33,6 +33,7 @@ public final class ApplyMonitor {
     private long appliedIndex;
     private long since;
     private long lookAt;
+    private long directLookAt = Long.MIN_VALUE;
     private long silentUntil = Long.MIN_VALUE;
 
     public ApplyMonitor(MemberId self, Applier<?> applier) {
@@ -48,6 +49,10 @@ public final class ApplyMonitor {
     /// Called in every turn, so it is very cheap while the lane works.
     @SuppressWarnings("ReferenceEquality") // The same piece of work, not one that says the same.
     public void look(long now) {
+        if (now >= directLookAt) {
+            directLookAt = now + LOOK_NANOS;
+            applier.expireDirectReads(now);
+        }
         var next = applier.nextWork();
         var applied = applier.appliedIndex();
         if (next == null || next != work || applied != appliedIndex) {

@@ -1,11 +1,14 @@
 package io.balsa.raft.node.apply;
 
+import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.PendingRequest.Read;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,6 +20,9 @@ import java.util.function.Consumer;
 final class DirectReads {
     /// Who has it may use the state machine.
     private final ReentrantLock turn = new ReentrantLock();
+
+    /// What the readers have not finished. They may be slow, or end without it.
+    private final Set<Batch> open = ConcurrentHashMap.newKeySet();
 
     private final BooleanSupplier mayRead;
     private final Consumer<List<Read<?>>> lane;
@@ -44,11 +50,43 @@ final class DirectReads {
         if (reader == null || !mayRead.getAsBoolean()) {
             return false;
         }
+        var batch = new Batch(queries);
+        open.add(batch);
         try {
-            reader.execute(() -> answer(queries));
+            reader.execute(batch);
             return true;
         } catch (RejectedExecutionException _) {
+            open.remove(batch);
             return false;
+        }
+    }
+
+    /// Fails the reads that have expired at `now`.
+    void expire(long now) {
+        for (var batch : open) {
+            batch.queries.stream().filter(query -> query.expiry() <= now).forEach(Read::expire);
+            if (batch.queries.stream().allMatch(Read::isAnswered)) {
+                open.remove(batch);
+            }
+        }
+    }
+
+    void refuseAll(RaftException reason) {
+        open.forEach(batch -> batch.queries.forEach(query -> query.fail(reason)));
+        open.clear();
+    }
+
+    private final class Batch implements Runnable {
+        private final List<Read<?>> queries;
+
+        Batch(List<Read<?>> queries) {
+            this.queries = queries;
+        }
+
+        @Override
+        public void run() {
+            answer(queries);
+            open.remove(this);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Lanes that follow each other on one thread wake no other. With logs in memory, a single thread
 /// answers a lone caller fastest. But a lane that waits for a disk or a state machine keeps its
 /// thread, and if none is left, heartbeats are late. So members with disks want a [ThreadRuntime].
+/// Listeners run on these threads, too: one that waits for its member may wait for ever.
 ///
 /// @param executor must run until the members are closed
 public record ExecutorRuntime(ScheduledExecutorService executor) implements NodeRuntime {

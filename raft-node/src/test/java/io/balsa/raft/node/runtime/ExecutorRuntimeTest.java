@@ -7,6 +7,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.LocalGroup;
+import io.balsa.raft.node.RaftNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,36 @@ class ExecutorRuntimeTest {
 
             assertThat(follower.read(Consistency.LOCAL, () -> "read").get(60, SECONDS))
                     .isEqualTo("read");
+        }
+    }
+
+    @Test
+    void readsThatFollowEachOtherLeaveTheThreadToOthers() throws Exception {
+        try (var thread = Executors.newSingleThreadScheduledExecutor();
+                var group = LocalGroup.of(1, new ExecutorRuntime(thread))) {
+            var node = group.leader();
+            var proposed = new CompletableFuture<Boolean>();
+            readUntil(node, proposed);
+
+            try {
+                assertThat(node.propose(ByteBuffer.allocate(1)).get(60, SECONDS).result())
+                        .isEqualTo(1);
+            } finally {
+                proposed.complete(true);
+            }
+        }
+    }
+
+    /// Each read asks for the next.
+    private static void readUntil(RaftNode<?> node, CompletableFuture<?> end) {
+        if (!end.isDone()) {
+            var _ =
+                    node.read(
+                            Consistency.LOCAL,
+                            () -> {
+                                readUntil(node, end);
+                                return true;
+                            });
         }
     }
 
