@@ -65,10 +65,8 @@ final class DirectReads {
     void expire(long now) {
         for (var batch : open) {
             batch.queries.stream().filter(query -> query.expiry() <= now).forEach(Read::expire);
-            if (batch.queries.stream().allMatch(Read::isAnswered)) {
-                open.remove(batch);
-            }
         }
+        open.removeIf(batch -> batch.queries.stream().allMatch(Read::isAnswered));
     }
 
     void refuseAll(RaftException reason) {
