@@ -51,7 +51,7 @@ class RetryTest {
     }
 
     @Test
-    void sendsAWriteAgainUnchangedUntilItIsAnswered() throws Exception {
+    void sendsAWriteAgainWithItsNumberUntilItIsAnswered() throws Exception {
         var member = group.keep(new ScriptedMember());
         member.answers()
                 .fails(Status.UNAVAILABLE)
@@ -62,7 +62,12 @@ class RetryTest {
         assertThat(keys.put("k", "1").origin().revision()).isEqualTo(7);
 
         var tries = member.requests.subList(1, member.requests.size());
-        assertThat(tries).hasSize(4).containsOnly(tries.getFirst());
+        var first = tries.getFirst();
+        var again =
+                new ScriptedMember.Request(
+                        first.message(), first.once().toBuilder().clearFirstAttempt().build());
+        assertThat(first.once().getFirstAttempt()).isTrue();
+        assertThat(tries).containsExactly(first, again, again, again);
     }
 
     @Test
