@@ -41,7 +41,12 @@ class SeamsTest {
     @Test
     void onlyTheThreadsOfTheRuntimeReadClocksAndStartThreads() {
         noClasses()
-                .that(areNot("io.balsa.raft.node.runtime.ThreadRuntime", SPARE_FILE, RESTORATION))
+                .that(
+                        areNot(
+                                "io.balsa.raft.node.runtime.ThreadRuntime",
+                                "io.balsa.raft.node.runtime.ExecutorRuntime",
+                                SPARE_FILE,
+                                RESTORATION))
                 .should()
                 .accessTargetWhere(
                         describe(
