@@ -43,8 +43,10 @@ for count in "${clients[@]}"; do
 done
 
 printf '\n== put, 256 clients: all three members together\n'
-cost etcd "${members[*]:0:3}" put --clients 256 --endpoints "$etcd"
-cost balsa "${members[*]:3:3}" put --clients 256 --endpoints "$balsa"
+for _ in $(seq "$rounds"); do
+  cost etcd "${members[*]:0:3}" put --clients 256 --endpoints "$etcd"
+  cost balsa "${members[*]:3:3}" put --clients 256 --endpoints "$balsa"
+done
 
 printf '\nBeside a busy loop on each core:\n'
 for _ in $(seq "$(nproc)"); do
