@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /// Reads with [RequestOptions#readingOn]. The test's thread is the reader.
@@ -71,7 +72,7 @@ class DirectReadsTest {
                                 Consistency.LOCAL,
                                 () -> {
                                     var before = applied.size();
-                                    Thread.yield();
+                                    LockSupport.parkNanos(50_000);
                                     return applied.size() == before;
                                 },
                                 RequestOptions.DEFAULT.readingOn(reader));
@@ -125,7 +126,7 @@ class DirectReadsTest {
         do {
             read = node.read(consistency, question, here);
             while (!read.isDone() && tasks.isEmpty()) {
-                Thread.yield();
+                LockSupport.parkNanos(50_000);
             }
         } while (tasks.isEmpty() && isInTime());
         return read;
