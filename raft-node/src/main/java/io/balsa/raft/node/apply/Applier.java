@@ -216,9 +216,7 @@ public final class Applier<R> {
 
     private static void expireReads(@Nullable Work<?> work, long now) {
         if (work instanceof Work.Ask<?>(_, var queries)) {
-            queries.stream()
-                    .filter(query -> query.expiry() <= now)
-                    .forEach(PendingRequest.Read::expire);
+            PendingRequest.Read.expireDue(queries, now);
         }
     }
 

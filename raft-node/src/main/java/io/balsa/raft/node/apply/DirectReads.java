@@ -63,9 +63,7 @@ final class DirectReads {
 
     /// Fails the reads that have expired at `now`.
     void expire(long now) {
-        for (var batch : open) {
-            batch.queries.stream().filter(query -> query.expiry() <= now).forEach(Read::expire);
-        }
+        open.forEach(batch -> Read.expireDue(batch.queries, now));
         open.removeIf(batch -> batch.queries.stream().allMatch(Read::isAnswered));
     }
 

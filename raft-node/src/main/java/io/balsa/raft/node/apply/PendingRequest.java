@@ -7,6 +7,7 @@ import io.balsa.raft.node.RaftException;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -86,6 +87,11 @@ public sealed interface PendingRequest {
             long expiry,
             @Nullable Executor reader)
             implements PendingRequest {
+
+        /// Fails those of some reads whose time is up at `now`.
+        static void expireDue(List<Read<?>> queries, long now) {
+            queries.stream().filter(query -> query.expiry <= now).forEach(Read::expire);
+        }
 
         /// Runs the read and answers it, unless nobody waits any more.
         void ask() {
