@@ -108,22 +108,9 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
         @Override
         public boolean closeWithin(long nanos) {
             isClosed = true;
-            var begun = System.nanoTime();
-            var isInterrupted = false;
-            try {
-                while (true) {
-                    try {
-                        return awaitRun(nanos - (System.nanoTime() - begun));
-                    } catch (InterruptedException _) {
-                        isInterrupted = true;
-                    }
-                }
-            } finally {
-                cancelTimer();
-                if (isInterrupted) {
-                    Thread.currentThread().interrupt();
-                }
-            }
+            var hasEnded = ThreadRuntime.awaitUninterruptibly(nanos, this::awaitRun);
+            cancelTimer();
+            return hasEnded;
         }
 
         private boolean awaitRun(long nanos) throws InterruptedException {

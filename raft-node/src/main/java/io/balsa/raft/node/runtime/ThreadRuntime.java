@@ -98,20 +98,28 @@ public final class ThreadRuntime implements NodeRuntime {
             if (Thread.currentThread().equals(thread)) {
                 return true;
             }
-            joinThread(nanos);
-            return !thread.isAlive();
+            return awaitUninterruptibly(nanos, left -> thread.join(Duration.ofNanos(left)));
         }
+    }
 
-        private void joinThread(long nanos) {
-            var begun = System.nanoTime();
-            var isInterrupted = false;
-            while (thread.isAlive() && System.nanoTime() - begun < nanos) {
+    /// Waits for something for at most `nanos`, and returns whether it has happened.
+    interface TimedWait {
+        boolean await(long nanos) throws InterruptedException;
+    }
+
+    /// Goes on waiting after an interrupt, which is kept for the caller.
+    static boolean awaitUninterruptibly(long nanos, TimedWait wait) {
+        var begun = System.nanoTime();
+        var isInterrupted = false;
+        try {
+            while (true) {
                 try {
-                    thread.join(Duration.ofNanos(nanos - (System.nanoTime() - begun)));
-                } catch (InterruptedException e) {
+                    return wait.await(nanos - (System.nanoTime() - begun));
+                } catch (InterruptedException _) {
                     isInterrupted = true;
                 }
             }
+        } finally {
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
