@@ -222,8 +222,9 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private void compareWithQuota() {
-        if (isFull != (refusesPuts || (quota > 0 && sizeBytes() >= quota))) {
-            isFull = !isFull;
+        var isFullNow = refusesPuts || (quota > 0 && sizeBytes() >= quota);
+        if (isFullNow != isFull) {
+            isFull = isFullNow;
         }
     }
 
