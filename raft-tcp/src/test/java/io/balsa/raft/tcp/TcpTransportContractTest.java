@@ -1,9 +1,13 @@
 package io.balsa.raft.tcp;
 
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.GroupId;
 import io.balsa.raft.testkit.contract.TransportContract;
+import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.testkit.network.TransportNetwork;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
@@ -18,6 +22,22 @@ class TcpTransportContractTest extends TransportContract {
     @Override
     protected int oversizeBytes() {
         return TcpNetwork.LIMITS.frameBytesMax();
+    }
+
+    /// A transport dials when it is opened, and may fail before any group has joined.
+    @Test
+    void tellsAGroupThatJoinsLaterWhoIsUnreachable() {
+        var transport = network().open(MemberId.of(1));
+        var two = MemberId.of(2);
+        var early = new Mailbox();
+        transport.join(GroupId.FIRST, early);
+        await("the first group knows", () -> early.unreachable().contains(two));
+
+        for (var group = 2; group <= 20; group++) {
+            var late = new Mailbox();
+            transport.join(new GroupId(group), late);
+            await("a later group knows", () -> late.unreachable().contains(two));
+        }
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package io.balsa.raft.transport.socket;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.GroupId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.message.OutboundMessage;
@@ -87,6 +88,16 @@ final class MemberRoutes {
                 "unknown members",
                 "there are messages for member %s, whose address is not known".formatted(member));
         context.execute(() -> receivers.tellUnreachable(member));
+    }
+
+    /// Tells a group that has just joined of the outages that began before.
+    void tellOutages(GroupId group) {
+        context.execute(() ->
+                routes.forEach((member, route) -> {
+                    if (route.reachability.isBroken()) {
+                        receivers.tellUnreachable(member, group);
+                    }
+                }));
     }
 
     /// Addresses have changed. Connections to unchanged addresses stay.

@@ -113,6 +113,10 @@ final class Reachability {
         }
     }
 
+    boolean isBroken() {
+        return !broken.isEmpty();
+    }
+
     private void report(String reason) {
         var subject = "unreachable " + member;
         if (told == null) {

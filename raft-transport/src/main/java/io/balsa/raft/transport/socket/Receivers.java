@@ -53,6 +53,14 @@ final class Receivers {
         receivers.values().forEach(receiver -> guarded(() -> receiver.onUnreachable(member)));
     }
 
+    /// The same for one group, if it is still there.
+    void tellUnreachable(MemberId member, GroupId group) {
+        var receiver = receivers.get(group);
+        if (receiver != null) {
+            guarded(() -> receiver.onUnreachable(member));
+        }
+    }
+
     /// A failure of one receiver must not close the connections of all groups.
     @SuppressWarnings("CatchingUnchecked")
     private static void guarded(Runnable call) {

@@ -202,6 +202,7 @@ public final class SocketTransport implements Transport {
     public Link join(GroupId group, Receiver receiver) {
         receivers.join(group, receiver);
         routes.learn(book -> book.join(group));
+        routes.tellOutages(group);
         return new GroupLink(group, receiver);
     }
 
