@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 class LeasesTest {
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -131,12 +132,14 @@ class LeasesTest {
         assertThat(states).doesNotContain(LeaseState.LOST);
     }
 
-    /// Waits until a member shows more time than before.
+    /// Waits until a member shows more time than at the look before. The first look is no measure
+    /// for all later ones: it may come right after a renewal and see the whole TTL.
     private static void awaitRenewal(BalsaClient client, KeptLease lease) {
-        var before = remainingMillis(client, lease);
+        var before = new AtomicLong(remainingMillis(client, lease));
         LiveGroup.await(() -> {
             assertThat(lease.state()).isNotEqualTo(LeaseState.LOST);
-            return remainingMillis(client, lease) > before;
+            var now = remainingMillis(client, lease);
+            return now > before.getAndSet(now);
         });
     }
 
