@@ -47,33 +47,33 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         var key = ByteString.copyFromUtf8(prefix + configuration.getName());
-        var lease = grant(configuration.getLockAtMostFor());
-        if (write(key, Condition.absent(key), lease)) {
-            return Optional.of(new Held(configuration, key, lease));
-        }
-        client.leases().revoke(lease);
-        return Optional.empty();
+        return write(key, Condition.absent(key), configuration.getLockAtMostFor())
+                .map(lease -> new Held(configuration, key, lease));
     }
 
-    /// A lease that ends after this time. Members may grant more than a short one: then this
-    /// process ends it.
-    private long grant(Duration time) {
+    /// Writes a key that ends after `time`, if the condition holds. Returns its lease.
+    private Optional<Long> write(ByteString key, Condition condition, Duration time) {
         var lease = client.leases().grant(time);
-        if (lease.ttl().compareTo(time) > 0) {
-            CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS)
-                    .execute(() ->
-                            client.asyncLeases()
-                                    .revoke(lease.id())
-                                    .exceptionally(ended -> null)
-                                    .join());
+        var put = Operation.put(key, ByteString.copyFromUtf8(Utils.getHostname()), lease.id());
+        try {
+            if (client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
+                return Optional.of(lease.id());
+            }
+            revoke(lease.id());
+            return Optional.empty();
+        } finally {
+            // Members may grant more than a short time. Not before the write, which needs the
+            // lease.
+            if (lease.ttl().compareTo(time) > 0) {
+                CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS)
+                        .execute(() -> revoke(lease.id()));
+            }
         }
-        return lease.id();
     }
 
-    private boolean write(ByteString key, Condition condition, long lease) {
-        var value = ByteString.copyFromUtf8(Utils.getHostname());
-        var put = Operation.put(key, value, lease);
-        return client.keys().commit(Transaction.when(condition).then(put)).succeeded();
+    /// If that fails, the lease has ended before, or ends when its time is over.
+    private void revoke(long lease) {
+        client.asyncLeases().revoke(lease).exceptionally(ended -> null).join();
     }
 
     private final class Held extends AbstractSimpleLock {
@@ -95,20 +95,16 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         protected void doUnlock() {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
             if (left.toMillis() > 0) {
-                write(key, isHeld(), grant(left));
+                write(key, isHeld(), left);
             }
-            client.asyncLeases().revoke(lease).exceptionally(ended -> null).join();
+            revoke(lease);
         }
 
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
-            var next = grant(configuration.getLockAtMostFor());
-            if (write(key, isHeld(), next)) {
-                client.asyncLeases().revoke(lease).exceptionally(ended -> null).join();
-                return Optional.of(new Held(configuration, key, next));
-            }
-            client.leases().revoke(next);
-            return Optional.empty();
+            var next = write(key, isHeld(), configuration.getLockAtMostFor());
+            next.ifPresent(granted -> revoke(lease));
+            return next.map(granted -> new Held(configuration, key, granted));
         }
     }
 }

@@ -72,6 +72,14 @@ class BalsaLockProviderTest {
     }
 
     @Test
+    void aLockMayBeShorterThanItsWrite() {
+        for (var i = 0; i < 20; i++) {
+            assertThat(lock("a" + i, Duration.ofMillis(1), Duration.ZERO)).isPresent();
+            awaitRelease("a" + i);
+        }
+    }
+
+    @Test
     void aLockStaysForItsLeastTime() {
         lock("a", LONG, LONG).orElseThrow().unlock();
         assertThat(lock("a")).isEmpty();

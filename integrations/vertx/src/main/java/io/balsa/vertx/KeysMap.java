@@ -49,22 +49,21 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
             K key, V value, long millis, Function<ByteString, Condition[]> when) {
         var name = key(key);
         var bytes = ValueFormat.encode(value);
-        return millis == 0
-                ? change(name, when, Operation.put(name, bytes, 0))
-                : lease(millis)
-                        .thenCompose(
-                                lease -> change(name, when, Operation.put(name, bytes, lease)));
+        if (millis == 0) {
+            return change(name, when, Operation.put(name, bytes, 0));
+        }
+        return leases.grant(Duration.ofMillis(millis))
+                .thenCompose(lease ->
+                        change(name, when, Operation.put(name, bytes, lease.id()))
+                                .whenComplete(
+                                        (change, failure) -> revokeAfter(millis, lease.id())));
     }
 
-    /// Leases may live for longer than is asked for, so this process ends the entry in time. If it
-    /// dies before, the entry ends with the lease.
-    private CompletableFuture<Long> lease(long millis) {
-        return leases.grant(Duration.ofMillis(millis))
-                .thenApply(lease -> {
-                    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
-                            .execute(() -> Results.ignore(leases.revoke(lease.id())));
-                    return lease.id();
-                });
+    /// Leases may live for longer than is asked for, so this process ends the entry in time,
+    /// counted from its write. If it dies before, the entry ends with the lease.
+    private void revokeAfter(long millis, long lease) {
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
+                .execute(() -> Results.ignore(leases.revoke(lease)));
     }
 
     /// Removes an entry if the condition holds, and gives the value that it had.
