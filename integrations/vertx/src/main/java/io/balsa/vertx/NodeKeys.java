@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,8 +30,9 @@ final class NodeKeys {
     private final Duration ttl;
     private final Runnable onReturn;
 
-    // What follows is guarded by this.
-    private final Map<String, ByteString> keys = new HashMap<>();
+    // What follows is guarded by this. Keys are written again in their first order, so that others
+    // know the node's address before its subscriptions.
+    private final Map<String, ByteString> keys = new LinkedHashMap<>();
     private CompletableFuture<KeptLease> lease;
     private boolean isClosed;
 
