@@ -76,7 +76,8 @@ public final class ExactlyOnceWriter {
             CompletableFuture<Session> session, Write<Q, A> write, Duration time) {
         var start = callContext.runtime().nanoTime();
         var opening = session.copy();
-        if (!opening.isDone()) {
+        // With the whole deadline, the opening ends first, and says why.
+        if (!opening.isDone() && time.compareTo(callContext.options().deadline()) < 0) {
             callContext
                     .runtime()
                     .startAfter(
