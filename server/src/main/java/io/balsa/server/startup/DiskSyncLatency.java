@@ -16,8 +16,9 @@ import java.util.function.LongSupplier;
 /// them.
 ///
 /// @param writes the number of measured writes
+/// @param medianNanos the time that half of them did not exceed
 /// @param p99Nanos the time that 99 % of them did not exceed
-record DiskSyncLatency(int writes, long p99Nanos) {
+record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
     private static final String FILE = "probe";
     private static final int WRITE_BYTES = 4 << 10;
     private static final int WRITES_MAX = 50;
@@ -49,12 +50,14 @@ record DiskSyncLatency(int writes, long p99Nanos) {
             disk.delete(FILE);
         }
         Arrays.sort(nanos, 0, writes);
-        return new DiskSyncLatency(writes, nanos[(int) Math.ceil(writes * 0.99) - 1]);
+        var p99 = nanos[(int) Math.ceil(writes * 0.99) - 1];
+        return new DiskSyncLatency(writes, nanos[writes / 2], p99);
     }
 
-    /// So slow that voters would replace a leader that waits for its disk.
+    /// So slow that voters would replace a leader that waits for its disk. One slow write does not
+    /// show that: the machine may have paused.
     boolean isTooSlowFor(long electionNanos) {
-        return p99Nanos > electionNanos;
+        return medianNanos > electionNanos;
     }
 
     /// A warning about such a disk; null if it is fast enough.
@@ -70,7 +73,7 @@ record DiskSyncLatency(int writes, long p99Nanos) {
                 .formatted(
                         millis(p99Nanos),
                         writes,
-                        isTooSlowFor(electionNanos) ? "more than all" : "more than a tenth",
+                        p99Nanos > electionNanos ? "more than all" : "more than a tenth",
                         millis(electionNanos),
                         PARTS_OF_ELECTION * Math.max(1, millis(p99Nanos)));
     }

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 class DiskSyncLatencyTest {
     private static final long MILLI = 1_000_000;
@@ -29,16 +30,16 @@ class DiskSyncLatencyTest {
         var disk = disk(2 * MILLI);
 
         assertThat(DiskSyncLatency.of(disk, () -> now))
-                .isEqualTo(new DiskSyncLatency(50, 2 * MILLI));
+                .isEqualTo(new DiskSyncLatency(50, 2 * MILLI, 2 * MILLI));
         assertThat(disk.list()).isEmpty();
     }
 
     @Test
     void triesFewWritesOnASlowDisk() throws Exception {
         assertThat(DiskSyncLatency.of(disk(300 * MILLI), () -> now))
-                .isEqualTo(new DiskSyncLatency(5, 300 * MILLI));
+                .isEqualTo(new DiskSyncLatency(5, 300 * MILLI, 300 * MILLI));
         assertThat(DiskSyncLatency.of(disk(10 * MILLI), () -> now))
-                .isEqualTo(new DiskSyncLatency(10, 10 * MILLI));
+                .isEqualTo(new DiskSyncLatency(10, 10 * MILLI, 10 * MILLI));
     }
 
     @Test
@@ -76,8 +77,21 @@ class DiskSyncLatencyTest {
     }
 
     @Test
+    void onePauseOfTheMachineIsNoReasonNotToStart() throws Exception {
+        var looks = new AtomicInteger();
+        var preflight =
+                new Preflight(
+                        ConfigReader.withoutFile(Map.of()),
+                        () -> looks.incrementAndGet() > 3 ? now + 5_000 * MILLI : now);
+
+        preflight.tryDisk(disk(MILLI));
+
+        assertThat(preflight.problems()).isEmpty();
+    }
+
+    @Test
     void isConcernedFromATenthOfTheElectionTimeoutOn() {
-        var probe = new DiskSyncLatency(50, 20 * MILLI);
+        var probe = new DiskSyncLatency(50, 20 * MILLI, 20 * MILLI);
 
         assertThat(probe.concern(200 * MILLI)).isNull();
         assertThat(probe.concern(199 * MILLI))
