@@ -79,7 +79,7 @@ public final class RequestDeadlines {
         /// When it came, as `System.nanoTime`.
         long since();
 
-        /// Its time is up.
+        /// Its time is up. Repeated with each look until it is removed.
         void expire();
     }
 }

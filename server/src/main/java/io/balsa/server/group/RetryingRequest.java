@@ -25,6 +25,10 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// Changes are rare, so the delay need not grow.
     private static final long CHANGE_DELAY_NANOS = 20_000_000;
 
+    /// How long a request whose time is up waits for a retry that has just begun. That is most
+    /// likely refused at once, too, and then the client knows that nothing was done.
+    private static final long LAST_RETRY_NANOS = 1_000_000_000;
+
     private final long since = System.nanoTime();
     private final CompletableFuture<A> answer = new CompletableFuture<>();
     private final RequestDeadlines deadlines;
@@ -39,6 +43,7 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private boolean isOver;
     private boolean mayHaveHappened;
     private @Nullable RequestFailure setback;
+    private long awaitsRetryUntil = since;
 
     /// The kind of a request decides when it may be repeated.
     enum Kind {
@@ -91,6 +96,7 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
                 return;
             }
             setback = null;
+            awaitsRetryUntil = System.nanoTime() + LAST_RETRY_NANOS;
         }
         var _ = attempt.get().whenComplete(this::onEnd);
     }
@@ -126,13 +132,14 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     private void onFailure(RequestFailure failure, boolean isWorthAnotherTry) {
-        var tryAgain = isWorthAnotherTry && !deadlines.isOver(since);
+        boolean tryAgain;
         RequestFailure worst;
         synchronized (this) {
             mayHaveHappened |= failure.mayHaveHappened();
             worst = failure.orWorse(mayHaveHappened);
             setback = worst;
-            isOver |= !tryAgain;
+            isOver |= !isWorthAnotherTry || deadlines.isOver(since);
+            tryAgain = !isOver;
         }
         if (tryAgain) {
             deadlines.later(this::tryAgain, delay);
@@ -182,6 +189,9 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         RequestFailure failure;
         synchronized (this) {
             isOver = true;
+            if (setback == null && System.nanoTime() - awaitsRetryUntil < 0) {
+                return;
+            }
             failure = setback != null ? setback : timeout();
         }
         end(failure);

@@ -2,6 +2,8 @@ package io.balsa.server.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.raft.core.ChangeRefusal;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;
@@ -110,6 +112,44 @@ class RetryingRequestTest {
 
         assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
         assertThat(failure.mayHaveHappened()).isFalse();
+    }
+
+    /// Without a leader, a try takes a moment, in which the time may be up.
+    @Test
+    void awaitsTheRefusalOfATryThatHasJustBegun() {
+        var tries = new ArrayDeque<>(List.of(failed(noLeader)));
+        var self = new CompletableFuture<RetryingRequest<String, String>>();
+        self.complete(
+                new RetryingRequest<>(
+                        patient,
+                        () -> {
+                            if (tries.isEmpty()) {
+                                self.join().expire();
+                            }
+                            return requireNonNullElse(tries.poll(), failed(noLeader));
+                        },
+                        (result, answer) -> answer.complete(result),
+                        Kind.WRITE,
+                        UnaryOperator.identity()));
+
+        var failure = failure(self.join().start());
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.mayHaveHappened()).isFalse();
+    }
+
+    @Test
+    void doesNotKnowWhatBecameOfALaterTryThatHangs() {
+        var tries = new ArrayDeque<>(List.of(failed(noLeader), new CompletableFuture<String>()));
+
+        var failure =
+                failure(
+                        start(
+                                new RequestDeadlines(clock, 5 * SHORT_NANOS),
+                                Kind.WRITE,
+                                tries::remove));
+
+        assertThat(failure.mayHaveHappened()).isEqualTo(tries.isEmpty());
     }
 
     @Test
