@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 
@@ -16,6 +17,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
+import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -99,7 +101,11 @@ class DamagedDataTest {
         flipAByte(Path.of(settings.get(0).get("node.data_dir"), "log"), ".log", 300_000);
         flipAByte(Path.of(settings.get(1).get("node.data_dir"), "log"), ".log", 500_000);
 
-        var again = members.startAll(settings);
+        var first = members.start(settings.get(0));
+        var kv = KVGrpc.newBlockingStub(members.channel(first)).withDeadlineAfter(1, SECONDS);
+        assertThatThrownBy(() -> kv.range(allKeys()), "an empty store is no old state of the group")
+                .isInstanceOf(StatusRuntimeException.class);
+        var again = List.of(first, members.start(settings.get(1)), members.start(settings.get(2)));
 
         assertThat(TestMembers.leader(again)).isSameAs(again.get(2));
         for (var server : again) {
@@ -109,13 +115,16 @@ class DamagedDataTest {
     }
 
     private List<KeyValue> keysAt(Server server) {
-        var all =
-                RangeRequest.newBuilder()
-                        .setKey(zero())
-                        .setRangeEnd(zero())
-                        .setSerializable(true)
-                        .setKeysOnly(true);
-        return KVGrpc.newBlockingStub(members.channel(server)).range(all.build()).getKvsList();
+        return KVGrpc.newBlockingStub(members.channel(server)).range(allKeys()).getKvsList();
+    }
+
+    private static RangeRequest allKeys() {
+        return RangeRequest.newBuilder()
+                .setKey(zero())
+                .setRangeEnd(zero())
+                .setSerializable(true)
+                .setKeysOnly(true)
+                .build();
     }
 
     private static void takeSnapshotsOften(Map<String, String> settings) {
