@@ -6,7 +6,6 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.MemberStatus;
 
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +27,11 @@ final class MembershipChangeChecks {
     ///
     /// @throws CommandLineFailure if that does not happen in time
     static ClusterStatus look(CommandLineClient group, Duration time) {
+        return look(group, time, 0);
+    }
+
+    /// The same for a leader of this term, or of a later one.
+    static ClusterStatus look(CommandLineClient group, Duration time, long term) {
         group.awaitGroup();
         var start = System.nanoTime();
         while (true) {
@@ -36,7 +40,8 @@ final class MembershipChangeChecks {
                             () -> ProgressBar.Step.of("looking for the leader"),
                             ClusterStatus.of(group, PATIENCE));
             var waited = Duration.ofNanos(System.nanoTime() - start);
-            if (clusterStatus.statuses().stream().anyMatch(MemberStatus::hasLeader)) {
+            if (clusterStatus.statuses().stream()
+                    .anyMatch(status -> status.hasLeader() && status.getTerm() >= term)) {
                 if (hasHeardOfAll(clusterStatus) || waited.compareTo(PATIENCE) > 0) {
                     return clusterStatus;
                 }

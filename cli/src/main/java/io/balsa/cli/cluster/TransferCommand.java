@@ -41,7 +41,9 @@ public final class TransferCommand implements Callable<Integer> {
             var leader =
                     transfer.hasLeader()
                             ? transfer.getLeader().getId()
-                            : leader(MembershipChangeChecks.look(group, options.timeout()));
+                            : leader(
+                                    MembershipChangeChecks.look(
+                                            group, options.timeout(), transfer.getTerm()));
             command.getOut().print(text(leader, transfer.getTerm()));
             command.getOut().flush();
             return ExitCode.OK;
