@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import java.util.List;
 
 /// Every view on small and large screens, in both languages. The pictures are in `target/console`;
 /// those of the documents are copies of them.
-@ResourceLock("audit log")
 class ConsoleLayoutTest {
     /// Each view, and what it shows when it is complete.
     private static final List<View> VIEWS =

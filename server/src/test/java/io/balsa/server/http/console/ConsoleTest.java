@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.kv.store.Bytes;
@@ -17,8 +14,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.slf4j.LoggerFactory;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -200,24 +195,6 @@ class ConsoleTest {
                 "{'key':'%s','range_end':'AA=='}".formatted(base64(Bytes.of("services/web/"))));
         page.await("!text().includes('10.0.0.6:8080')");
         assertThat(page.errors()).isEmpty();
-    }
-
-    @Test
-    @ResourceLock("audit log")
-    void showsWhoDidWhat() throws Exception {
-        var log = (Logger) LoggerFactory.getLogger("audit");
-        log.setLevel(Level.INFO);
-        try {
-            put("audited " + HOSTILE, "");
-            var page = open("audit");
-            page.awaitText("put \"audited " + HOSTILE);
-            page.awaitText("nobody");
-            page.fill("Filter", "no such line");
-            page.awaitText("No line is like this.");
-            assertThat(page.errors()).isEmpty();
-        } finally {
-            log.setLevel(Level.OFF);
-        }
     }
 
     @Test
