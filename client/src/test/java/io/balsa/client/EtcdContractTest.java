@@ -179,7 +179,11 @@ class EtcdContractTest {
         if (client.keys().text("a").isEmpty()) { // This machine may have paused for that long.
             assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         }
+        var isLost = lease.state() == LeaseState.LOST;
         lease.close();
+        if (isLost) { // Then it is not revoked, but ends by itself.
+            LiveGroup.await(() -> client.keys().text("a").isEmpty());
+        }
         assertThat(client.keys().text("a")).isEmpty();
         assertThat(client.leases().status(lease.id(), false)).isEmpty();
     }

@@ -170,8 +170,8 @@ class LeasesTest {
         var lease = client.leases().keep(SHORT, states::add);
         client.leases().revoke(lease.id());
 
-        assertThat(states.poll(60, TimeUnit.SECONDS)).isEqualTo(LeaseState.LOST);
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.NOT_FOUND);
+        assertThat(states).endsWith(LeaseState.LOST);
     }
 
     @Test

@@ -91,6 +91,7 @@ class RestartedMemberTest {
             put(leader, "k" + key);
         }
         var follower = servers.indexOf(leader) == 0 ? 1 : 0;
+        TestMembers.await(() -> keysAt(servers.get(follower)) == KEYS);
         servers.get(follower).close();
 
         var again = members.start(settings.get(follower));

@@ -29,6 +29,10 @@ import java.util.stream.IntStream;
 
 /// Real members on loopback with their own folders, which are deleted when the test ends.
 public final class TestMembers implements AfterEachCallback {
+    /// Settings with which the shortest lease outlasts a pause of a busy machine.
+    public static final Map<String, String> LONGER_LEASES =
+            Map.of("raft.election_timeout_ms", "4000");
+
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);

@@ -158,6 +158,7 @@ class TracingTest {
             http.send(server, "POST", "/kv/color", "blue");
             server.close();
 
+            TestMembers.await(() -> !bodies.isEmpty());
             assertThat(String.join("", bodies))
                     .contains("received", "proposed", "appended", "committed", "applied")
                     .contains("answered", "service.instance.id");

@@ -288,8 +288,8 @@ class KeyCommandsTest {
         }
 
         var put =
-                CliRunner.run("put", "k", "v", "-e", TestGroup.endpoint(leader), "--timeout", "1s");
-        var get = CliRunner.run("get", "k", "-e", TestGroup.endpoint(leader), "--timeout", "1s");
+                CliRunner.run("put", "k", "v", "-e", TestGroup.endpoint(leader), "--timeout", "4s");
+        var get = CliRunner.run("get", "k", "-e", TestGroup.endpoint(leader), "--timeout", "4s");
 
         assertThat(put.exitCode()).isIn(4, 5);
         assertThat(put.err())

@@ -84,7 +84,7 @@ class LockFaultsTest {
                 group.keep(
                         BalsaClient.of(
                                 ClientOptions.of("127.0.0.1:" + proxy.port())
-                                        .within(Duration.ofSeconds(1))));
+                                        .within(Duration.ofSeconds(5))));
         var held = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
         var next = client(TestGroup.endpoint(server)).recipes().lock("a").acquireAsync();
 

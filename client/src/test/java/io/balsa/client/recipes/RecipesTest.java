@@ -58,6 +58,10 @@ class RecipesTest {
         return future.get(60, TimeUnit.SECONDS);
     }
 
+    private static void awaitKeys(BalsaClient client, String prefix, long count) {
+        TestGroup.await(() -> client.keys().range(KeyRange.startingWith(prefix)).count() == count);
+    }
+
     @Test
     void aThreadGetsItsLockAgain() throws Exception {
         var lock = client().recipes().withTtl(LONG).lock("a");
@@ -75,21 +79,25 @@ class RecipesTest {
 
     @Test
     void whoWaitsWithoutAThreadGivesUpInTime() throws Exception {
-        var lock = client().recipes().withTtl(LONG).lock("a");
+        var client = client();
+        var lock = client.recipes().withTtl(LONG).lock("a");
         var held = get(lock.tryAcquireAsync(Duration.ZERO)).orElseThrow();
         assertThat(get(lock.tryAcquireAsync(Duration.ofMillis(10)))).isEmpty();
 
         held.close();
+        awaitKeys(client, "a/", 0);
 
         assertThat(get(lock.tryAcquireAsync(Duration.ZERO))).isPresent();
     }
 
     @Test
     void readersShareALockAndAWriterIsAlone() throws Exception {
-        var recipes = client().recipes().withTtl(LONG);
+        var client = client();
+        var recipes = client.recipes().withTtl(LONG);
         var one = get(recipes.readLock("a").acquireAsync());
         var two = get(recipes.readLock("a").acquireAsync());
         var writer = recipes.writeLock("a").acquireAsync();
+        awaitKeys(client, "a/", 3);
         assertThat(recipes.writeLock("a").tryAcquire(Duration.ZERO)).isEmpty();
         var late = recipes.readLock("a").acquireAsync();
 
@@ -232,7 +240,7 @@ class RecipesTest {
         // As after a long pause of the process.
         var lease = client.keys().range(KeyRange.startingWith("services/")).first();
         client.leases().revoke(lease.orElseThrow().lease());
-        TestGroup.await(() -> found.all().isEmpty());
+        awaitKeys(client, "services/", 1);
         TestGroup.await(() -> found.all().equals(List.of(one.instance())));
     }
 

@@ -83,6 +83,8 @@ class BalsaAutoConfigurationTest {
     void tellsTheHealthOfTheGroup() {
         program()
                 .run(context -> {
+                    // A first call loads classes, for longer than a check of health may wait.
+                    context.getBean(BalsaClient.class).keys().get("first");
                     var health = health(context);
                     assertThat(health.getStatus()).isEqualTo(Status.UP);
                     assertThat(health.getDetails()).containsKey("revision");

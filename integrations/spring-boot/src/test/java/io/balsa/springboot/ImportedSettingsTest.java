@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 class ImportedSettingsTest {
+    private static final String NOBODY = "127.0.0.1:1";
+
     private EmbeddedMember member;
 
     @BeforeEach
@@ -72,7 +74,7 @@ class ImportedSettingsTest {
                 .web(WebApplicationType.NONE)
                 .run(
                         "--balsa.endpoints=" + endpoint,
-                        "--balsa.timeout=2s",
+                        "--balsa.timeout=" + (endpoint.equals(NOBODY) ? "2s" : "60s"),
                         "--spring.config.import=" + imported);
     }
 
@@ -110,9 +112,9 @@ class ImportedSettingsTest {
 
     @Test
     void areNeededUnlessTheyAreOptional() {
-        assertThatThrownBy(() -> run("127.0.0.1:1", "balsa:shop/settings/").close())
+        assertThatThrownBy(() -> run(NOBODY, "balsa:shop/settings/").close())
                 .isInstanceOf(ConfigDataResourceNotFoundException.class);
-        try (var shop = run("127.0.0.1:1", "optional:balsa:shop/settings/")) {
+        try (var shop = run(NOBODY, "optional:balsa:shop/settings/")) {
             assertThat(shop.getBean(Orders.class).max()).isEqualTo(1);
         }
     }

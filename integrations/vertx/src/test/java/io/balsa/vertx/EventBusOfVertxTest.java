@@ -1,9 +1,11 @@
 package io.balsa.vertx;
 
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusTest;
 
 import org.junit.ClassRule;
+import org.junit.Test;
 
 /// Vert.x's own tests, with this cluster manager.
 public class EventBusOfVertxTest extends ClusteredEventBusTest {
@@ -14,5 +16,22 @@ public class EventBusOfVertxTest extends ClusteredEventBusTest {
     @Override
     protected ClusterManager getClusterManager() {
         return MEMBER.manager(cluster);
+    }
+
+    /// In place of Vert.x's, which gives two nodes 500 ms to find each other and to connect.
+    @Test
+    @Override
+    public void testLocalOnlyDoesNotApplyToReplies() {
+        startNodes(2);
+        var localOnly = new DeliveryOptions().setLocalOnly(true);
+        vertices[1]
+                .eventBus()
+                .consumer(ADDRESS1, ping -> ping.reply("pong", localOnly))
+                .completion()
+                .await();
+
+        var patient = new DeliveryOptions().setSendTimeout(60_000);
+        assertEquals(
+                "pong", vertices[0].eventBus().request(ADDRESS1, "ping", patient).await().body());
     }
 }

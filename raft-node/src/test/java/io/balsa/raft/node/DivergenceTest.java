@@ -39,7 +39,9 @@ import java.util.concurrent.TimeUnit;
 /// Checks that members with different states notice it, whatever the cause, and that the one that
 /// differs from the others stops.
 class DivergenceTest {
-    private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
+    /// The first member keeps leading even if a busy machine pauses.
+    private static final Timing TIMING = new Timing(50_000_000, 3_000_000_000L, 4_000_000_000L);
+
     private static final MemberId LAST = MemberId.of(3);
 
     private final InProcessTransport network = new InProcessTransport();

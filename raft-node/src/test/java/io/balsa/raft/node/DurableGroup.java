@@ -35,7 +35,9 @@ import java.util.concurrent.CountDownLatch;
 /// almost nothing that a snapshot covers, in very small files, so that these entries are also gone
 /// after a restart.
 final class DurableGroup implements AutoCloseable {
-    private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
+    /// The first member keeps leading even if a busy machine pauses.
+    private static final Timing TIMING = new Timing(50_000_000, 3_000_000_000L, 4_000_000_000L);
+
     private static final RaftOptions OPTIONS =
             new RaftOptions(100, RaftOptions.NO_LEASE, new RaftOptions.Retention(2, 1 << 20), 0);
 

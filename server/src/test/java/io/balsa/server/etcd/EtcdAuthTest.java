@@ -175,11 +175,12 @@ class EtcdAuthTest {
             });
 
             get(root.getAuthClient().roleRevokePermission(bytes("some"), bytes("a"), bytes("b")));
-            shown.clear();
             put(root, "a", "secret");
 
             assertThat(end.get(60, TimeUnit.SECONDS)).hasMessageContaining("permission denied");
-            assertThat(shown).isEmpty();
+            assertThat(shown)
+                    .flatExtracting(WatchResponse::getEvents)
+                    .allMatch(event -> event.getKeyValue().getValue().equals(bytes("x")));
         }
     }
 

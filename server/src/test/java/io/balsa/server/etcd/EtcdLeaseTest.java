@@ -53,7 +53,7 @@ class EtcdLeaseTest {
 
     @Test
     void deletesTheKeysOfALeaseThatNobodyRenews() throws Exception {
-        var server = members.alone();
+        var server = members.alone(TestMembers.LONGER_LEASES);
         var granted = grant(server, 1, 0);
         put(server, "a", granted.getID());
 

@@ -101,7 +101,7 @@ class EtcdLockTest {
 
     @Test
     void theNextClientGetsTheLockWhenTheLeaseOfTheHolderEnds() throws Exception {
-        var server = members.alone();
+        var server = members.alone(TestMembers.LONGER_LEASES);
         grant(server, 1, 1);
         grant(server, 2, 100);
         var _ = get(lock(server, 1));

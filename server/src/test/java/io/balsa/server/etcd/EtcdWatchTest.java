@@ -102,7 +102,6 @@ class EtcdWatchTest {
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(key, "v")));
         }
         kv.txn(txn.build());
-        put("a3", "v");
 
         var response = watches.next();
         assertThat(response.getHeader().getRevision()).isEqualTo(2);
@@ -110,6 +109,10 @@ class EtcdWatchTest {
                 .extracting(event -> event.getKv().getKey().toStringUtf8())
                 .containsExactly("a2", "a1");
         assertThat(response.getEvents(0).hasPrevKv()).isFalse();
+        put("a3", "v");
+        assertThat(watches.next().getEventsList())
+                .extracting(event -> event.getKv().getKey().toStringUtf8())
+                .containsExactly("a3");
     }
 
     @Test

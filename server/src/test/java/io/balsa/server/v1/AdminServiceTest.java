@@ -124,7 +124,7 @@ class AdminServiceTest {
         var taken = admin.snapshot(SnapshotRequest.getDefaultInstance()).getSnapshot();
 
         assertThat(taken.getIndex()).isPositive();
-        assertThat(status(admin).getSnapshot()).isEqualTo(taken);
+        TestMembers.await(() -> status(admin).getSnapshot().equals(taken));
     }
 
     @Test

@@ -56,7 +56,7 @@ class LeaseServiceTest {
 
     @Test
     void deletesTheKeysOfALeaseThatIsRevokedOrNotRenewed() throws Exception {
-        var server = members.alone();
+        var server = members.alone(TestMembers.LONGER_LEASES);
         var _ = grant(server, 100_000, 7);
         put(server, Put.newBuilder().setLease(7));
         var _ = leases(server).revoke(RevokeLeaseRequest.newBuilder().setId(7).build());

@@ -56,7 +56,7 @@ final class CounterProcess implements AutoCloseable {
 
     /// Asks the process to end (SIGTERM), and returns its exit code.
     int terminate() throws InterruptedException {
-        process.destroy();
+        process.toHandle().destroy(); // Process.destroy would end its input, too.
         return process.waitFor();
     }
 

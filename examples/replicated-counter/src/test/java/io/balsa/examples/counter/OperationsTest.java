@@ -73,6 +73,7 @@ class OperationsTest {
         assertThat(node(4).propose(Counter.add(1)).join().result()).isEqualTo(13);
         assertThat(Operations.isFresh(node(4), counter(4))).isTrue();
 
+        node(1).await().leader(MemberId.of(4), Operations.PATIENCE).join();
         Operations.remove(node(1), MemberId.of(2));
         assertThat(node(4).state().effective().membership().isVoter(MemberId.of(2))).isFalse();
         assertThat(Operations.leaseReads().hasLease()).isTrue();

@@ -31,13 +31,12 @@ class GatewayStreamsTest {
             assertThat(watch.chunk()).endsWith("\"created\":true}}\n");
 
             http.postJson(server, "/v3/kv/put", "{'key':'YQ==','value':'MQ=='}");
-            http.postJson(server, "/v3/kv/deleterange", "{'key':'YQ=='}");
-
             assertThat(watch.chunk().replace('"', '\''))
                     .startsWith("{'result':{'header':{")
                     .endsWith(
                             "'events':[{'kv':{'key':'YQ==','create_revision':'2',"
                                     + "'mod_revision':'2','version':'1','value':'MQ=='}}]}}\n");
+            http.postJson(server, "/v3/kv/deleterange", "{'key':'YQ=='}");
             assertThat(watch.chunk().replace('"', '\''))
                     .endsWith(
                             "'events':[{'type':'DELETE',"
@@ -140,7 +139,7 @@ class GatewayStreamsTest {
         try (var watch = new ChunkedReader(server, "/v3/watch", ALL)) {
             watch.head();
             watch.chunk();
-            assertThat(metric(server, "watch_watchers")).isEqualTo(1);
+            TestMembers.await(() -> metric(server, "watch_watchers") == 1);
             watch.send("/v3/kv/range", "{'key':'YQ=='}");
         }
 
