@@ -95,6 +95,9 @@ public final class Applier<R> {
 
     private volatile boolean isClosed;
 
+    /// Was work added for which the lane has not been woken?
+    private volatile boolean isDue;
+
     /// @param found what there is on disk
     /// @param snapshots null if this member takes none
     public Applier(
@@ -135,21 +138,33 @@ public final class Applier<R> {
         return state.membership();
     }
 
-    public void expect(EntryId first, List<Command<R>> callers) {
+    /// The entries from `first` on are the commands of these callers.
+    ///
+    /// @param isAhead is `first` of the present term and not committed yet? Then the lane need not
+    ///   know before it applies something, and sleeps on
+    public void expect(EntryId first, List<Command<R>> callers, boolean isAhead) {
         queue.add(new Work.Expect<>(first, callers));
+        if (!isAhead) {
+            isDue = true;
+        }
+    }
+
+    private void add(Work<R> work) {
+        queue.add(work);
+        isDue = true;
     }
 
     public void apply(long index, @Nullable List<Entry> entries) {
-        queue.add(new Work.Apply<>(index, entries));
+        add(new Work.Apply<>(index, entries));
     }
 
     public void restore(SnapshotMetadata metadata) {
-        queue.add(new Work.Restore<>(metadata));
+        add(new Work.Restore<>(metadata));
     }
 
     /// Nothing after `index` will be applied, so nobody needs to wait for it.
     public void end(long index) {
-        queue.add(new Work.End<>(index));
+        add(new Work.End<>(index));
     }
 
     /// Looks soon whether a snapshot is due.
@@ -158,10 +173,10 @@ public final class Applier<R> {
         lane.wake();
     }
 
-    /// Runs reads when `index` is applied. Wake the lane if it [#hasWork] then.
+    /// Runs reads when `index` is applied. Call [#wakeIfDue] afterwards.
     public void ask(long index, List<PendingRequest.Read<?>> queries) {
         if (index > answeredIndex || !direct.offer(queries)) {
-            queue.add(new Work.Ask<>(index, queries));
+            add(new Work.Ask<>(index, queries));
         }
     }
 
@@ -175,12 +190,16 @@ public final class Applier<R> {
         lane.wake();
     }
 
-    public boolean hasWork() {
-        return !queue.isEmpty();
-    }
-
     /// Lets the lane begin with what it was asked to do. Not done for each piece of work: every
     /// time costs.
+    public void wakeIfDue() {
+        if (isDue) {
+            isDue = false;
+            lane.wake();
+        }
+    }
+
+    /// Lets the lane run soon, also without work.
     public void wake() {
         lane.wake();
     }

@@ -143,9 +143,7 @@ final class EventLoop<R> {
         }
         changes.answer();
         link.look(now, proposals.isGathering());
-        if (lanes.applier().hasWork()) {
-            lanes.applier().wake();
-        }
+        lanes.applier().wakeIfDue();
         applyMonitor.look(now);
         return deadline();
     }

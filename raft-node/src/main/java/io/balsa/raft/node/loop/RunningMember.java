@@ -137,9 +137,7 @@ public final class RunningMember<R> {
     /// Reads the present state of the state machine.
     void ask(PendingRequest.Read<?> query) {
         lanes.applier().ask(0, List.of(query));
-        if (lanes.applier().hasWork()) {
-            lanes.applier().wake();
-        }
+        lanes.applier().wakeIfDue();
         if (isStopping.get()) {
             query.fail(stopped(false));
         }

@@ -205,7 +205,8 @@ class ApplierTest {
     private static CompletableFuture<Applied<Integer>> expect(
             Applier<Integer> applier, EntryId id) {
         var answer = new CompletableFuture<Applied<Integer>>();
-        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), answer)));
+        applier.expect(
+                id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), answer)), false);
         applier.run();
         return answer;
     }
