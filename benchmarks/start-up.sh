@@ -33,6 +33,10 @@ trap finish EXIT
 
 port=23790
 
+# Reading from this waits, as `sleep` does. Hundreds of processes would take a core from the member.
+mkfifo "$data/silent"
+exec 4<>"$data/silent"
+
 micros() { printf '%s' "${EPOCHREALTIME/[.,]/}"; }
 
 # One write over a connection of its own; false when it was not answered with 200.
@@ -62,7 +66,7 @@ measure() {
   member=$!
   until write_once; do
     kill -0 "$member" || { cat "$data/log" >&2; exit 1; }
-    sleep 0.002
+    read -r -t 0.005 -u 4 || true
   done
   end=$(micros)
   local cpu
