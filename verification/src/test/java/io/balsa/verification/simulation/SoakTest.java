@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -19,13 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Runs far more seeds than a build, on all cores: `mvn -Psoak -pl verification -am verify`. Prints
 /// the speed and what the seeds met. `-Dsim.meets="reverted members isolated"` also prints the
-/// seeds that met this.
+/// seeds that met this; `|` separates several.
 @Tag("soak")
 class SoakTest {
     private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long COUNT = Long.getLong("sim.seeds", 10_000);
-    private static final String WANTED = System.getProperty("sim.meets", "");
+    private static final List<String> WANTED =
+            List.of(System.getProperty("sim.meets", "").split("\\|"));
     private static final int REPORT_EVERY = 1_000;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -68,8 +70,10 @@ class SoakTest {
                 System.out.printf("-Dsim.seed=%d: %s%n", seed, report.violation().getMessage());
                 share.violations().put(seed, report.violation());
             }
-            if (report.coverage().of(WANTED) > 0) {
-                System.out.printf("%d meets: %s%n", seed, WANTED);
+            for (var wanted : WANTED) {
+                if (report.coverage().of(wanted) > 0) {
+                    System.out.printf("%d meets: %s%n", seed, wanted);
+                }
             }
             if (seed % REPORT_EVERY == 0) {
                 System.out.println(progress(seed + 1));
