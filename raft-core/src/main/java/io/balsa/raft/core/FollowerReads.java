@@ -75,7 +75,8 @@ final class FollowerReads {
 
         private void ask(long question) {
             retryAt = state.now() + state.timing().heartbeatNanos();
-            var message = new Message.RequestReadIndex(state.term(), question, lease);
+            var proven = !state.ballot().unproven();
+            var message = new Message.RequestReadIndex(state.term(), question, lease, proven);
             state.outbox().send(leader, message);
         }
 

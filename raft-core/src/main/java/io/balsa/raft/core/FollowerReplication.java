@@ -113,7 +113,7 @@ final class FollowerReplication {
 
     /// Entries that the leader has committed are committed here too, as far as both logs are known
     /// to agree.
-    private void learnCommit(FollowerState followerState, long leaderCommit) {
+    void learnCommit(FollowerState followerState, long leaderCommit) {
         state.commit(Math.min(leaderCommit, followerState.matched()));
     }
 }

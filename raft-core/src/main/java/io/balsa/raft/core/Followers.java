@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -125,6 +126,15 @@ final class Followers {
             }
         });
         return state.membership().isQuorum(writing);
+    }
+
+    /// Are this member and that follower a quorum, and does the follower get entries? One that is
+    /// isolated or was unreachable does not.
+    boolean isQuorumWith(MemberId member) {
+        var follower = progress.get(member);
+        return follower != null
+                && follower.isReplicating()
+                && state.membership().isQuorum(List.of(state.self(), member));
     }
 
     void forEach(BiConsumer<MemberId, Progress> action) {

@@ -8,6 +8,10 @@ import java.util.ArrayDeque;
 /// It is answered when a quorum has confirmed that this member still led then (Raft thesis §6.4).
 /// One round of heartbeats confirms all waiting reads, and one round is in progress at a time.
 ///
+/// A follower's question confirms its own reads, because it was sent in this term after they began.
+/// Where the two members are a quorum, as among three voters, it needs no round
+/// (docs/decisions/0036).
+///
 /// Reads by lease need no message. While a quorum is loyal, no other leader can have been elected,
 /// so nobody can have committed anything that this leader does not know (Raft thesis §6.4.1).
 /// docs/internals/lease-reads.md has the proof and its conditions.
@@ -33,6 +37,17 @@ final class LeaderReads {
     LeaderReads(CoreState state, LeaderState leaderState) {
         this.state = state;
         this.leaderState = leaderState;
+    }
+
+    /// A follower asks for the index that its reads must see.
+    void onRequest(MemberId asker, Message.RequestReadIndex request) {
+        if (request.proven()
+                && leaderState.hasCommittedInTerm()
+                && leaderState.followers().isQuorumWith(asker)) {
+            answer(new Question(request.read(), asker), state.commit());
+        } else {
+            add(request.read(), request.lease(), asker);
+        }
     }
 
     /// Accepts a read of this member, or of the follower `asker`.

@@ -50,8 +50,7 @@ final class LeaderState implements RoleState {
             case Message.Conflict answer -> onConflict(from, answer);
             case Message.HeartbeatAnswer answer -> onHeartbeatAnswer(from, answer);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
-            case Message.RequestReadIndex(_, var question, var lease) ->
-                    reads.add(question, lease, from);
+            case Message.RequestReadIndex request -> reads.onRequest(from, request);
             default -> {} // Meant for a candidate or a follower: late, and of no use now.
         }
     }

@@ -178,9 +178,19 @@ public sealed interface Message {
     /// A follower asks for the index that a linearizable read must see (Raft thesis §6.4).
     ///
     /// @param lease may the leader's lease confirm it?
-    record RequestReadIndex(long term, long read, boolean lease) implements Message {}
+    /// @param proven has the follower everything that it ever acknowledged (see [Ballot])? Only
+    ///   then does the question prove that it has not voted in a later term
+    record RequestReadIndex(long term, long read, boolean lease, boolean proven)
+            implements Message {
+        @Override
+        public String toString() {
+            return "RequestReadIndex[term=%d, read=%d, lease=%s%s]"
+                    .formatted(term, read, lease, proven ? "" : ", unproven");
+        }
+    }
 
-    /// The answer to [RequestReadIndex], after a quorum has confirmed the leader.
+    /// The answer to [RequestReadIndex], after a quorum has confirmed the leader. It also says that
+    /// `index` is committed, so the reads need not wait for a [CommitNotice].
     record ReadIndex(long term, long read, long index) implements Message {}
 
     /// "Start an election now." Sent by a leader that transfers leadership, to a follower that has

@@ -127,6 +127,7 @@ public final class Raft {
             case FollowerState followerState -> {
                 if (message instanceof Message.ReadIndex(_, var question, var index)
                         && followerState.reads() != null) {
+                    followerReplication.learnCommit(followerState, index);
                     followerState.reads().onAnswer(question, index);
                 }
             }

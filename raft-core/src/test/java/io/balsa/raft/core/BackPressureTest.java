@@ -135,7 +135,7 @@ class BackPressureTest {
             leader.raft().step(leader.now(), read(read));
         }
 
-        leader.hear(TWO, new Message.RequestReadIndex(2, 7, false));
+        leader.hear(TWO, new Message.RequestReadIndex(2, 7, false, false));
 
         assertThat(leader.done(Effect.RefuseRead.class)).isEmpty();
         ExampleGroups.answer(leader, TWO, 2);

@@ -203,8 +203,18 @@ class PaperRemovalTest {
             assertThat(leader.sent(THREE, Removed.class)).isEqualTo(new Removed(2, 4));
             assertThat(leader.raft().term()).isEqualTo(2);
 
-            leader.hear(THREE, new Message.RequestReadIndex(2, 77, false));
+            leader.hear(THREE, new Message.RequestReadIndex(2, 77, false, true));
             assertThat(leader.sent(THREE, Removed.class)).isEqualTo(new Removed(2, 4));
+        }
+
+        @Test
+        void section6_aStrangerConfirmsNoRead() {
+            var leader = leaderWithoutThree();
+            var stranger = MemberId.of(9);
+
+            leader.hear(stranger, new Message.RequestReadIndex(2, 77, false, true));
+
+            assertThat(leader.sentTo(stranger)).isEmpty();
         }
 
         @Test

@@ -30,7 +30,7 @@ final class PendingConfirmation {
             return;
         }
         if (event instanceof Event.ReadRequested
-                || (event instanceof Event.Received(_, Message.RequestReadIndex(var term, _, _))
+                || (event instanceof Event.Received(_, Message.RequestReadIndex(var term, _, _, _))
                         && term == raft.term())) {
             readTerm = raft.term();
         }
@@ -48,7 +48,7 @@ final class PendingConfirmation {
     /// Whether the leader has received this question before. To receive it again would add one more
     /// waiting read each time, without end.
     boolean isKnownQuestion(SentMessage sentMessage) {
-        return sentMessage.message() instanceof Message.RequestReadIndex(var term, _, _)
+        return sentMessage.message() instanceof Message.RequestReadIndex(var term, _, _, _)
                 && term == readTerm;
     }
 

@@ -13,7 +13,7 @@ record PinnedSeed(long seed, String meets) {
     static final List<PinnedSeed> ALL =
             List.of(
                     // A leader dies between both memberships, and the next one goes on.
-                    new PinnedSeed(357, "joint memberships ended by a later leader"),
+                    new PinnedSeed(330, "joint memberships ended by a later leader"),
                     // Leadership is offered to a member that does not take it.
                     new PinnedSeed(389, "operator: transfers refused: TransferTimedOut"),
                     // Leadership is offered to those who have no vote, or not any more.
@@ -24,17 +24,17 @@ record PinnedSeed(long seed, String meets) {
                     new PinnedSeed(583, "removed while it was away, and still shown as VOTER"),
                     // A member is removed before it has heard that it was added.
                     new PinnedSeed(
-                            465, "removed while it was away, and still shown as NOT_A_MEMBER"),
+                            374, "removed while it was away, and still shown as NOT_A_MEMBER"),
                     // A voter to be stays silent for so long that it is given up.
-                    new PinnedSeed(1_772, "operator: changes refused: NotCaughtUp"),
+                    new PinnedSeed(553, "operator: changes refused: NotCaughtUp"),
                     // Snapshots do not get through, time and again.
                     new PinnedSeed(312, "snapshots given up"),
                     // Snapshots arrive that are of no use any more.
-                    new PinnedSeed(309, "snapshots discarded"),
+                    new PinnedSeed(314, "snapshots discarded"),
                     // More is asked for than may be under way.
                     new PinnedSeed(2_038, "requests: refused: Overloaded"),
                     // A full disk keeps members from starting at all.
-                    new PinnedSeed(313, "members: cannot start for its disk"),
+                    new PinnedSeed(318, "members: cannot start for its disk"),
                     // A disk hangs while a member that lost its own is no part of a majority yet.
                     new PinnedSeed(2_029, "reverted members allowed back"));
 

@@ -106,6 +106,7 @@ public final class PropertyChecker {
             case Message.AppendEntries(_, _, var index, _) -> index;
             case Message.Heartbeat(_, var index, _) -> index;
             case Message.CommitNotice(_, var index) -> index;
+            case Message.ReadIndex(_, _, var index) -> index;
             case Message.RequestPreVote _,
                     Message.PreVote _,
                     Message.RequestVote _,
@@ -114,7 +115,6 @@ public final class PropertyChecker {
                     Message.Conflict _,
                     Message.HeartbeatAnswer _,
                     Message.RequestReadIndex _,
-                    Message.ReadIndex _,
                     Message.TimeoutNow _,
                     Message.Removed _,
                     Message.Isolate _,

@@ -93,7 +93,10 @@ public final class MessageDecoder {
             case REQUEST_READ_INDEX -> {
                 var request = envelope.getRequestReadIndex();
                 yield new Message.RequestReadIndex(
-                        term(request.getTerm()), request.getRead(), request.getLease());
+                        term(request.getTerm()),
+                        request.getRead(),
+                        request.getLease(),
+                        request.getProven());
             }
             case READ_INDEX -> {
                 var answer = envelope.getReadIndex();

@@ -121,7 +121,8 @@ public final class MessageEncoder {
         return Wire.RequestReadIndex.newBuilder()
                 .setTerm(request.term())
                 .setRead(request.read())
-                .setLease(request.lease());
+                .setLease(request.lease())
+                .setProven(request.proven());
     }
 
     private static Wire.Conflict.Builder wire(Message.Conflict conflict) {
