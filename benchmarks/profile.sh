@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Where the processor time of three members goes, by async-profiler, which comes from Maven Central.
 #
-#   benchmarks/profile.sh [LOAD:CLIENTS …]      # cold:64 put:256 get:256 local:256 put:1 get:1 unless given
+#   benchmarks/profile.sh [LOAD:CLIENTS …]      # start:1 cold:64 put:256 get:256 local:256 put:1 get:1 unless given
 #
-# A LOAD is put, get (linearizable), local (serializable gets), or cold: the first puts of a new group.
+# A LOAD is put, get (linearizable), local (serializable gets), cold (the first puts of a new group), or
+# start (a single member until its first write).
 # SECONDS_EACH (10) and WARM_UP (40) come from the environment. The stacks of each load stay in
 # benchmarks/target/profiles, for a flame graph. Linux only. Everything it starts it ends.
 set -euo pipefail
@@ -15,7 +16,7 @@ set -euo pipefail
 jdk=$(find_jdk)
 seconds=${SECONDS_EACH:-10}
 loads=("$@")
-[ $# -gt 0 ] || loads=(cold:64 put:256 get:256 local:256 put:1 get:1)
+[ $# -gt 0 ] || loads=(start:1 cold:64 put:256 get:256 local:256 put:1 get:1)
 port=24400
 stacks=$tree/benchmarks/target/profiles
 library=linux-$([ "$(uname -m)" = aarch64 ] && echo arm64 || echo x64)/libasyncProfiler.so
@@ -24,6 +25,7 @@ library=linux-$([ "$(uname -m)" = aarch64 ] && echo arm64 || echo x64)/libasyncP
 parts=(
   "Java's compilers=^.(C[12] Compiler|Training)"
   'garbage collection=^.(GC Thread|G1 |VM Thread)'
+  'starting, on the main thread=^.(main|load-libraries)'
   'snapshots and their merges=^[^;]*(snapsh|merge)'
   'sleeping and waking=Unsafe\.(un)?park|Native\.(epollWait|eventFd)'
   'the log=^[^;]*(disk|segment)'
@@ -55,8 +57,10 @@ bench() {
 # Prints a line for each part: the load, the part, and its share. The load generator is as fresh as a
 # cold group, and has some seconds to warm up beside a warm one.
 profile() {
-  local load=${1%:*} file=$stacks/${1/:/-}.txt generator
-  if [ "$load" = cold ]; then
+  local load=${1%:*} file=$stacks/${1/:/-}.txt generator=
+  if [ "$load" = start ]; then
+    curl --silent --fail --noproxy '*' --output /dev/null --data 1 "http://127.0.0.1:$port/kv/first"
+  elif [ "$load" = cold ]; then
     profiler start,event=cpu,interval=2ms,threads
     bench put "${1#*:}" "$seconds"
   else
@@ -67,7 +71,7 @@ profile() {
     sleep "$seconds"
   fi
   profiler "stop,collapsed,threads,file=$scratch/stacks-%p"
-  [ "$load" = cold ] || wait "$generator"
+  [ -z "$generator" ] || wait "$generator"
   cat "$scratch"/stacks-* >"$file"
   rm "$scratch"/stacks-*
   printf '%s\n' "${parts[@]}" | awk -v load="$1" '
@@ -90,7 +94,10 @@ mkdir -p "$stacks"
 
 is_warm=false
 for load in "${loads[@]}"; do
-  if [ "${load%:*}" = cold ]; then
+  if [ "${load%:*}" = start ]; then
+    size=1 BALSA_JAVA_OPTS="-agentpath:$scratch/$library=start,event=cpu,interval=1ms,threads" start_group
+    is_warm=false
+  elif [ "${load%:*}" = cold ]; then
     start_group
     is_warm=false
   elif ! $is_warm; then
