@@ -27,6 +27,11 @@ await_group "$balsa,$etcd"
 "$tree/balsa" bench put --clients 256 --duration 40s --endpoints "$balsa" >/dev/null
 "$tree/balsa" bench get --clients 16 --duration 10s --endpoints "$balsa" >/dev/null
 "$tree/balsa" bench put --clients 256 --duration 5s --endpoints "$etcd" >/dev/null
+# A single client takes other ways through the code.
+for group in "$balsa" "$etcd"; do
+  "$tree/balsa" bench put --clients 1 --duration 10s --no-fill --endpoints "$group" >/dev/null
+  "$tree/balsa" bench get --clients 1 --duration 5s --no-fill --endpoints "$group" >/dev/null
+done
 
 # compare CLIENTS LOAD …. The load generator is a new Java program each time, and must be warm, too.
 compare() {
