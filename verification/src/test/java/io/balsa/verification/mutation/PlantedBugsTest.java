@@ -155,7 +155,7 @@ class PlantedBugsTest {
                         "a lease outlives a handover",
                         "LeaderReads",
                         new Change("&& !leaderState.mayHaveHandedOver()", ""))
-                .foundBy(306),
+                .foundBy(196),
         PlantedBug.inCore(
                         "a blank member is trusted at once",
                         "Ballot",

@@ -95,9 +95,6 @@ public final class Applier<R> {
 
     private volatile boolean isClosed;
 
-    /// Was work added for which the lane has not been woken?
-    private volatile boolean isDue;
-
     /// @param found what there is on disk
     /// @param snapshots null if this member takes none
     public Applier(
@@ -138,33 +135,21 @@ public final class Applier<R> {
         return state.membership();
     }
 
-    /// The entries from `first` on are the commands of these callers.
-    ///
-    /// @param isAhead is `first` of the present term and not committed yet? Then the lane need not
-    ///   know before it applies something, and sleeps on
-    public void expect(EntryId first, List<Command<R>> callers, boolean isAhead) {
+    public void expect(EntryId first, List<Command<R>> callers) {
         queue.add(new Work.Expect<>(first, callers));
-        if (!isAhead) {
-            isDue = true;
-        }
-    }
-
-    private void add(Work<R> work) {
-        queue.add(work);
-        isDue = true;
     }
 
     public void apply(long index, @Nullable List<Entry> entries) {
-        add(new Work.Apply<>(index, entries));
+        queue.add(new Work.Apply<>(index, entries));
     }
 
     public void restore(SnapshotMetadata metadata) {
-        add(new Work.Restore<>(metadata));
+        queue.add(new Work.Restore<>(metadata));
     }
 
     /// Nothing after `index` will be applied, so nobody needs to wait for it.
     public void end(long index) {
-        add(new Work.End<>(index));
+        queue.add(new Work.End<>(index));
     }
 
     /// Looks soon whether a snapshot is due.
@@ -173,10 +158,10 @@ public final class Applier<R> {
         lane.wake();
     }
 
-    /// Runs reads when `index` is applied. Call [#wakeIfDue] afterwards.
+    /// Runs reads when `index` is applied. Wake the lane if it [#hasWork] then.
     public void ask(long index, List<PendingRequest.Read<?>> queries) {
         if (index > answeredIndex || !direct.offer(queries)) {
-            add(new Work.Ask<>(index, queries));
+            queue.add(new Work.Ask<>(index, queries));
         }
     }
 
@@ -190,16 +175,12 @@ public final class Applier<R> {
         lane.wake();
     }
 
-    /// Lets the lane begin with what it was asked to do. Not done for each piece of work: every
-    /// time costs.
-    public void wakeIfDue() {
-        if (isDue) {
-            isDue = false;
-            lane.wake();
-        }
+    public boolean hasWork() {
+        return !queue.isEmpty();
     }
 
-    /// Lets the lane run soon, also without work.
+    /// Lets the lane begin with what it was asked to do. Not done for each piece of work: every
+    /// time costs.
     public void wake() {
         lane.wake();
     }

@@ -143,7 +143,9 @@ final class EventLoop<R> {
         }
         changes.answer();
         link.look(now, proposals.isGathering());
-        lanes.applier().wakeIfDue();
+        if (lanes.applier().hasWork()) {
+            lanes.applier().wake();
+        }
         applyMonitor.look(now);
         return deadline();
     }

@@ -279,7 +279,7 @@ final class PendingProposals<R> {
     List<Entry> onAccept(long proposal, EntryId first) {
         var mine = own.remove(proposal);
         if (mine != null) {
-            expect(first, mine.callers());
+            applier.expect(first, mine.callers());
             return entries(first, mine.callers(), Command::command);
         }
         var theirs = foreign.remove(proposal);
@@ -334,16 +334,8 @@ final class PendingProposals<R> {
         var mine = passedOn.remove(message.proposal());
         if (mine != null) {
             settle(mine.own());
-            expect(message.first(), mine.own().callers());
+            applier.expect(message.first(), mine.own().callers());
         }
-    }
-
-    private void expect(EntryId first, List<Command<R>> callers) {
-        var isAhead =
-                first.term() == raft.term()
-                        && first.index() > raft.commitIndex()
-                        && !EventLoop.isRemoved(raft);
-        applier.expect(first, callers, isAhead);
     }
 
     void onRefused(PeerMessage.ProposalRefused message) {

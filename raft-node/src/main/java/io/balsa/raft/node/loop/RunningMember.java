@@ -137,7 +137,9 @@ public final class RunningMember<R> {
     /// Reads the present state of the state machine.
     void ask(PendingRequest.Read<?> query) {
         lanes.applier().ask(0, List.of(query));
-        lanes.applier().wakeIfDue();
+        if (lanes.applier().hasWork()) {
+            lanes.applier().wake();
+        }
         if (isStopping.get()) {
             query.fail(stopped(false));
         }

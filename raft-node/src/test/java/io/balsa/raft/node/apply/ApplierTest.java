@@ -205,8 +205,7 @@ class ApplierTest {
     private static CompletableFuture<Applied<Integer>> expect(
             Applier<Integer> applier, EntryId id) {
         var answer = new CompletableFuture<Applied<Integer>>();
-        applier.expect(
-                id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), answer)), false);
+        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), answer)));
         applier.run();
         return answer;
     }
