@@ -47,10 +47,10 @@ profiler() {
 
 # bench LOAD CLIENTS SECONDS
 bench() {
-  local load=(put)
-  [ "$1" != get ] || load=(get --consistency linearizable)
-  [ "$1" != local ] || load=(get --consistency serializable)
-  "$tree/balsa" bench "${load[@]}" --clients "$2" --duration "$3s" --warmup 0s --no-fill \
+  local kind=(put)
+  [ "$1" != get ] || kind=(get --consistency linearizable)
+  [ "$1" != local ] || kind=(get --consistency serializable)
+  "$tree/balsa" bench "${kind[@]}" --clients "$2" --duration "$3s" --warmup 0s --no-fill \
     --endpoints "$(endpoints "$port")" >"$scratch/bench"
 }
 
