@@ -36,7 +36,7 @@ class PlantedBugsTest {
                         "a member votes twice in a term",
                         "Ballot",
                         new Change("votedFor == null || votedFor.equals(candidate)", "true"))
-                .foundBy(3),
+                .foundBy(16),
         PlantedBug.inCore(
                 "a member forgets at once whom it voted for",
                 "Election",
@@ -60,7 +60,7 @@ class PlantedBugsTest {
                         new Change(
                                 "return lastEntry.compareTo(state.log().lastEntry()) >= 0",
                                 "return true"))
-                .foundBy(13),
+                .foundBy(6),
         PlantedBug.inCore(
                 "entries are acknowledged before they are durable",
                 "Outbox",
@@ -81,26 +81,26 @@ class PlantedBugsTest {
                                 "!waiting.isEmpty() && waiting.getFirst().stamp() <="
                                         + " confirmedStamp",
                                 "!waiting.isEmpty()"))
-                .foundBy(19),
+                .foundBy(14),
         PlantedBug.inCore(
                         "a new leader reads before it has committed",
                         "LeaderReads",
                         new Change("if (leaderState.hasCommittedInTerm()) {", "{"))
-                .foundBy(12),
+                .foundBy(8),
         PlantedBug.inCore(
                         "a follower keeps what contradicts its leader",
                         "CoreState",
                         new Change(
                                 "            truncateAfter(difference - 1);\n",
                                 "            return;\n"))
-                .foundBy(9),
+                .foundBy(6),
         PlantedBug.inNode(
                         "a copy of a forwarded proposal is appended again",
                         "PendingProposals",
                         new Change(
                                 "if (!known.add(proposal)) {",
                                 "if (!known.add(proposal) && false) {"))
-                .foundBy(5),
+                .foundBy(60),
         PlantedBug.inCore(
                 "commits are counted by the old membership until the new one is committed",
                 "Followers",
@@ -115,7 +115,7 @@ class PlantedBugsTest {
                         new Change(
                                 "for (var set : voterSets) {\n            reached",
                                 "for (var set : List.of(voters())) {\n            reached"))
-                .foundBy(5),
+                .foundBy(1),
         PlantedBug.inCore(
                         "one set of a joint membership elects a leader",
                         "Membership",
@@ -129,14 +129,14 @@ class PlantedBugsTest {
                         "a removed leader leads on",
                         "Reconfiguration",
                         new Change("leaderState.transfer().retire();", ""))
-                .foundBy(15),
+                .foundBy(9),
         PlantedBug.inCore(
                         "a learner campaigns",
                         "CampaignPolicy",
                         new Change(
                                 "membershipStatus() == MembershipStatus.VOTER",
                                 "membershipStatus() != MembershipStatus.NOT_A_MEMBER"))
-                .foundBy(16),
+                .foundBy(1),
         PlantedBug.inCore(
                         "the id of a removed member is used again",
                         "MembershipBuilder",
@@ -150,7 +150,7 @@ class PlantedBugsTest {
                         new Change(
                                 "state.now() >= tellAt && matched(to) == state.log().lastIndex()",
                                 "state.now() >= tellAt"))
-                .foundBy(3),
+                .foundBy(5),
         PlantedBug.inCore(
                         "a lease outlives a handover",
                         "LeaderReads",
@@ -160,7 +160,7 @@ class PlantedBugsTest {
                         "a blank member is trusted at once",
                         "Ballot",
                         new Change("new Ballot(0, null, true)", "new Ballot(0, null, false)"))
-                .foundBy(7),
+                .foundBy(51),
         PlantedBug.inCore(
                 "a follower installs a snapshot behind its commit",
                 "Snapshots",
