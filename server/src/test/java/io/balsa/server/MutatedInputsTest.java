@@ -19,7 +19,9 @@ import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.server.etcd.snapshot.Progress;
 import io.balsa.server.etcd.snapshot.SnapshotFile;
+import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
 import io.balsa.server.etcd.snapshot.SortSpace;
 import io.netty.buffer.Unpooled;
@@ -84,7 +86,9 @@ class MutatedInputsTest {
                 Arrays.copyOf(out.toByteArray(), out.size() - CHECKSUM_BYTES),
                 input -> {
                     var file = Files.write(folder.resolve("backup"), input);
-                    try (var backup = SnapshotFile.open(file)) {
+                    try (var backup =
+                            SnapshotFile.open(
+                                    file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL)) {
                         var _ = backup.auth();
                         var _ = backup.leases();
                         backup.pairs(_ -> {});

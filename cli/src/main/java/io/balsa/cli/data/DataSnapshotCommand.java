@@ -9,6 +9,7 @@ import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -35,13 +36,16 @@ final class DataSnapshotCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "FILE", description = "The new file.")
     private Path file = Path.of("");
 
+    @Option(
+            names = "--allow-incomplete",
+            description = "Save a member that has lost data and has not caught up since.")
+    private boolean allowsIncomplete;
+
     @Override
     public Integer call() {
         var command = spec.commandLine();
         try {
-            ProgressBar.to(command.getErr())
-                    .during(() -> ProgressBar.Step.of("reading log and snapshot"), this::save);
-            SnapshotSummary.read(file, command.getErr())
+            SnapshotSummary.save(file, this::writeWithProgress, command.getErr())
                     .print(command.getOut(), OutputFormat.SIMPLE);
             return ExitCode.OK;
         } catch (IOException failure) {
@@ -49,14 +53,25 @@ final class DataSnapshotCommand implements Callable<Integer> {
         }
     }
 
-    private boolean save() throws IOException {
-        SnapshotSummary.save(file, this::writeTo);
-        return true;
+    private void writeWithProgress(OutputStream out) throws IOException {
+        ProgressBar.to(spec.commandLine().getErr())
+                .during(
+                        () -> ProgressBar.Step.of("reading log and snapshot"),
+                        () -> {
+                            writeTo(out);
+                            return true;
+                        });
     }
 
     private void writeTo(OutputStream out) throws IOException {
         try (var disks = DataCommand.Disks.open(folder);
                 var stores = disks.stores(false)) {
+            if (stores.log().recovery().ballot().unproven() && !allowsIncomplete) {
+                throw new IOException(
+                        "the member may lack committed writes: it is new, was wiped or was"
+                                + " repaired, and has not caught up. Use another member's data."
+                                + " If there is none, --allow-incomplete saves what is left");
+            }
             StoppedMemberSnapshot.write(folder, stores, SortSpace.beside(file), out);
         }
     }

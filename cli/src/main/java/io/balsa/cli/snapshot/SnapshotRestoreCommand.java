@@ -69,6 +69,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             })
     private Duration leaseGrace = Duration.ZERO;
 
+    @Mixin private ChecksumOption hashCheck = new ChecksumOption();
+
     @Override
     public Integer call() {
         if (skippedRevisions < 0) {
@@ -97,8 +99,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     /// The revision at which the new cluster begins.
     private long restore(ServerConfig configuration, FileProgress progress) throws IOException {
         try {
-            return SnapshotRestore.restore(
-                    file, configuration, skippedRevisions, leaseGrace, progress);
+            var restoring =
+                    new SnapshotRestore.Options(skippedRevisions, leaseGrace, hashCheck.checksum());
+            return SnapshotRestore.restore(file, configuration, restoring, progress);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }

@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
         name = "save",
         description = {
             "Saves all keys and their history in a file, while the cluster goes on.",
-            "The file appears when it is complete and on the disk."
+            "The file appears when it is verified and on the disk."
         })
 public final class SnapshotSaveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -36,8 +36,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            SnapshotSummary.save(file, out -> receive(client, out));
-            SnapshotSummary.read(file, command.getErr())
+            SnapshotSummary.save(file, out -> receive(client, out), command.getErr())
                     .print(command.getOut(), options.output(OutputFormat.SIMPLE));
             return ExitCode.OK;
         } catch (IOException failure) {

@@ -4,6 +4,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,11 +28,14 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
             description = "simple and table are for people, json for programs.")
     private OutputFormat output = OutputFormat.SIMPLE;
 
+    @Mixin private ChecksumOption hashCheck = new ChecksumOption();
+
     @Override
     public Integer call() {
         var command = spec.commandLine();
         try {
-            SnapshotSummary.read(file, command.getErr()).print(command.getOut(), output);
+            SnapshotSummary.read(file, hashCheck.checksum(), command.getErr())
+                    .print(command.getOut(), output);
             return ExitCode.OK;
         } catch (IOException failure) {
             throw SnapshotSummary.failure("cannot read " + file, failure);

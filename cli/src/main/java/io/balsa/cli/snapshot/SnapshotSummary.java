@@ -7,6 +7,7 @@ import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.etcd.snapshot.SnapshotFile;
+import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.etcd.snapshot.SortSpace;
 
 import java.io.IOException;
@@ -20,25 +21,38 @@ import java.nio.file.Path;
 ///
 /// @param checksum the SHA-256 in hexadecimal digits; empty if the file has none
 public record SnapshotSummary(long revision, long keys, int leases, long bytes, String checksum) {
-    /// Saves a snapshot in a new file, which appears when it is complete and on the disk.
+    /// Saves a snapshot in a new file, which appears when it is verified and on the disk.
     ///
+    /// @param err for the progress
     /// @throws CommandLineFailure when the file exists
-    public static void save(Path file, FileDisk.Content content) throws IOException {
+    public static SnapshotSummary save(Path file, FileDisk.Content content, PrintWriter err)
+            throws IOException {
         if (Files.exists(file)) {
             throw CommandLineFailure.usage("%s exists: choose another name".formatted(file));
         }
-        FileDisk.save(file.resolveSibling(file.getFileName() + ".part"), file, content);
+        var unfinished = file.resolveSibling(file.getFileName() + ".part");
+        var summary = new SnapshotSummary[1];
+        FileDisk.save(
+                unfinished,
+                file,
+                out -> {
+                    content.writeTo(out);
+                    out.flush();
+                    summary[0] = read(unfinished, Checksum.REQUIRED, err);
+                });
+        return summary[0];
     }
 
     /// Checks a saved file and reads it, with the progress on `err`.
-    public static SnapshotSummary read(Path file, PrintWriter err) throws IOException {
+    static SnapshotSummary read(Path file, Checksum checksum, PrintWriter err) throws IOException {
         var progress = new FileProgress(file);
         return ProgressBar.to(err)
                 .during(
                         progress::step,
                         () -> {
                             try (var snapshot =
-                                    SnapshotFile.open(file, SortSpace.beside(file), progress)) {
+                                    SnapshotFile.open(
+                                            file, SortSpace.beside(file), progress, checksum)) {
                                 return of(snapshot);
                             }
                         });

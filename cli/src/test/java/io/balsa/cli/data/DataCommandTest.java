@@ -206,6 +206,30 @@ class DataCommandTest {
     }
 
     @Test
+    void savesNothingOfAMemberThatWasWiped() throws IOException {
+        FileDisk.deleteFolder(Path.of(data, "log"));
+        FileDisk.deleteFolder(Path.of(data, "snapshots"));
+        var file = folder.resolve("saved.db").toString();
+
+        assertThat(CliRunner.run("data", "snapshot", data, file).err())
+                .contains("may lack committed writes");
+        assertThat(CliRunner.run("data", "snapshot", data, file, "--allow-incomplete").err())
+                .contains("has no data");
+        assertThat(folder.toFile().list()).containsExactly("data");
+    }
+
+    @Test
+    void savesNothingOfAMemberThatWasRepairedAndHasNotCaughtUp() throws IOException {
+        flipABit();
+        assertThat(CliRunner.run("data", "repair", data).exitCode()).isZero();
+
+        var saved = CliRunner.run("data", "snapshot", data, folder.resolve("saved.db").toString());
+
+        assertThat(saved.err()).contains("may lack committed writes");
+        assertThat(folder.toFile().list()).containsExactly("data");
+    }
+
+    @Test
     void noticesThatTheLogIsGone() throws IOException {
         FileDisk.deleteFolder(Path.of(data, "log"));
 

@@ -1,21 +1,29 @@
 package io.balsa.cli.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.etcd.snapshot.SnapshotWriter;
+import io.balsa.server.etcd.snapshot.SortSpace;
 import io.balsa.testkit.TestGroup;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +97,65 @@ class SnapshotCommandTest {
         var missing = CliRunner.run("snapshot", "status", folder.resolve("no").toString());
         assertThat(missing.err()).contains("there is no ");
         assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));
+    }
+
+    @Test
+    void refusesATruncatedFileAndNeedsAnOptionForOneWithoutAChecksum() throws Exception {
+        var bytes = Files.readAllBytes(saveEmptyStore());
+        var cut = Files.write(folder.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 10));
+        var raw = Files.write(folder.resolve("db"), Arrays.copyOf(bytes, bytes.length - 32));
+
+        assertThat(CliRunner.run("snapshot", "status", "" + cut).err()).contains("truncated");
+        assertThat(restoreError(cut, "--skip-hash-check")).contains("truncated");
+        assertThat(CliRunner.run("snapshot", "status", "" + raw).err()).contains("no checksum");
+        assertThat(restoreError(raw, "--skip-revisions=0")).contains("--skip-hash-check");
+        run("snapshot", "status", "" + raw, "--skip-hash-check");
+        var data = "--data-dir=" + folder.resolve("restored");
+        run("snapshot", "restore", "" + raw, data, "--skip-hash-check");
+    }
+
+    @Test
+    void leavesNoFileOfADownloadThatEndedEarly() throws Exception {
+        var bytes = Files.readAllBytes(saveEmptyStore());
+        var target = Files.createDirectory(folder.resolve("target"));
+
+        assertThatIOException()
+                .isThrownBy(() ->
+                        SnapshotSummary.save(
+                                target.resolve("saved"),
+                                out -> out.write(bytes, 0, bytes.length - 32),
+                                new PrintWriter(new StringWriter())));
+
+        assertThat(target).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesOptionsThatWouldOverflow() throws Exception {
+        var file = saveEmptyStore();
+
+        assertThat(restoreError(file, "--skip-revisions=" + Long.MAX_VALUE))
+                .contains("--skip-revisions must be between 0 and");
+        assertThat(restoreError(file, "--lease-grace=2600000h"))
+                .contains("--lease-grace must be at most");
+    }
+
+    private Path saveEmptyStore() throws Exception {
+        var file = folder.resolve("saved");
+        try (var writer =
+                        new SnapshotWriter(
+                                new KvStore().content(), 17, new EntryId(1, 1), SortSpace.HEAP);
+                var out = Files.newOutputStream(file)) {
+            writer.writeTo(out);
+        }
+        return file;
+    }
+
+    private String restoreError(Path file, String option) {
+        var data = folder.resolve("restored");
+        var outcome = CliRunner.run("snapshot", "restore", "" + file, "--data-dir=" + data, option);
+        assertThat(outcome.exitCode()).isNotZero();
+        assertThat(data).doesNotExist();
+        return outcome.err();
     }
 
     private static String run(String... command) {

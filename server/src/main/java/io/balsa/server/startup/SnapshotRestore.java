@@ -23,6 +23,7 @@ import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.etcd.snapshot.Progress;
 import io.balsa.server.etcd.snapshot.SnapshotFile;
+import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.etcd.snapshot.SortSpace;
 
 import java.io.FilterOutputStream;
@@ -42,30 +43,35 @@ import java.util.function.Consumer;
 public final class SnapshotRestore {
     private static final EntryId FIRST = new EntryId(1, 1);
 
+    /// Skipping stops well below the limit, so that backups of the new cluster can be restored.
+    private static final long SKIPPED_TO_MAX = SnapshotFile.REVISION_MAX / 2;
+
     private SnapshotRestore() {}
 
-    /// Creates the data directory that `config` names. It appears when it is complete.
+    /// How to restore a snapshot.
     ///
-    /// @param leaseGrace leases live at least so long if nobody renews them
     /// @param skippedRevisions 0 keeps revisions and history. Otherwise the store continues so many
     ///   revisions later, and nothing before can be read. So clients that saw more than the
     ///   snapshot has notice it
+    /// @param leaseGrace leases live at least so long if nobody renews them
+    public record Options(long skippedRevisions, Duration leaseGrace, Checksum checksum) {}
+
+    /// Creates the data directory that `config` names. It appears when it is complete.
+    ///
     /// @return the revision at which the new cluster begins
     /// @throws StartException when the configuration or the directory does not fit; the message
     ///   says what to do
     /// @throws IOException when the snapshot cannot be read, or the directory cannot be written
-    public static long restore(
-            Path file,
-            ServerConfig config,
-            long skippedRevisions,
-            Duration leaseGrace,
-            Progress progress)
+    public static long restore(Path file, ServerConfig config, Options options, Progress progress)
             throws StartException, IOException {
         var folder = config.node().dataDirectory().toAbsolutePath().normalize();
         var unfinished = folder.resolveSibling(folder.getFileName() + ".restoring");
-        try (var snapshot = SnapshotFile.open(file, SortSpace.in(unfinished), progress)) {
+        try (var snapshot =
+                SnapshotFile.open(file, SortSpace.in(unfinished), progress, options.checksum)) {
             check(snapshot, config, folder);
-            var content = new Changed(snapshot, skippedRevisions, leaseGrace.toMillis());
+            check(options, snapshot.revision());
+            var content =
+                    new Changed(snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
             FileDisk.deleteFolder(unfinished);
             try {
                 create(unfinished, content, config, progress);
@@ -77,6 +83,21 @@ public final class SnapshotRestore {
             Files.move(unfinished, folder, ATOMIC_MOVE);
             FileDisk.sync(requireNonNull(folder.getParent()));
             return content.revision();
+        }
+    }
+
+    private static void check(Options options, long revision) throws StartException {
+        var skippedMax = Math.max(0, SKIPPED_TO_MAX - revision);
+        if (options.skippedRevisions < 0 || options.skippedRevisions > skippedMax) {
+            throw new StartException(
+                    "the snapshot is at revision %d, so --skip-revisions must be between 0 and %d"
+                            .formatted(revision, skippedMax),
+                    null);
+        }
+        if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
+            throw new StartException(
+                    "--lease-grace must be at most %ds".formatted(SnapshotFile.TTL_SECONDS_MAX),
+                    null);
         }
     }
 

@@ -35,7 +35,7 @@ public final class StoppedMemberSnapshot {
     ///
     /// @param data the data directory that `stores` are in
     /// @param space for temporary files, if the member had its pairs on disk
-    /// @throws IOException when the data is damaged, or cannot be read
+    /// @throws IOException when the data is missing or damaged, or cannot be read
     public static void write(Path data, MemberStores stores, SortSpace space, OutputStream out)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();
@@ -45,6 +45,9 @@ public final class StoppedMemberSnapshot {
                     new StoppedMemberSnapshot(
                             isOnDisk ? temporaryStore(space.folder(), parts) : new KvStore());
             member.read(stores);
+            if (member.last.equals(EntryId.NONE)) {
+                throw new IOException("the member has no data: neither a snapshot nor a log");
+            }
             var sorting = isOnDisk ? space : SortSpace.HEAP;
             try (var snapshot =
                     new SnapshotWriter(member.store.content(), cluster, member.last, sorting)) {

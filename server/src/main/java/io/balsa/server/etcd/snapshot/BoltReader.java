@@ -36,7 +36,7 @@ final class BoltReader implements Closeable {
     private long readBytes;
 
     /// @param root the page that lists the buckets
-    private record Meta(int pageBytes, long root, long transaction) {}
+    private record Meta(int pageBytes, long root, long pages, long transaction) {}
 
     private BoltReader(FileChannel file) throws IOException {
         this.file = file;
@@ -70,6 +70,9 @@ final class BoltReader implements Closeable {
             throw new IOException(
                     "it is no snapshot of etcd or Balsa, or its beginning is damaged");
         }
+        if (newest.pages > fileBytes / newest.pageBytes) {
+            throw damaged("it was truncated");
+        }
         return newest;
     }
 
@@ -85,7 +88,9 @@ final class BoltReader implements Closeable {
                         && bytes.getLong(META_BYTES) == BoltFormat.checksum(bytes, 0, META_BYTES)
                         && pageBytes >= SMALLEST_PAGE
                         && pageBytes <= LARGEST_PAGE;
-        return isValid ? new Meta(pageBytes, bytes.getLong(16), bytes.getLong(48)) : null;
+        return isValid
+                ? new Meta(pageBytes, bytes.getLong(16), bytes.getLong(40), bytes.getLong(48))
+                : null;
     }
 
     /// Passes the entries of a bucket to `taker`, in the order of their keys. A bucket that does
@@ -199,7 +204,7 @@ final class BoltReader implements Closeable {
         return bytes.clear();
     }
 
-    private static IOException damaged(String what) {
+    static IOException damaged(String what) {
         return new IOException("it is damaged: " + what);
     }
 

@@ -2,12 +2,17 @@ package io.balsa.server.etcd.snapshot;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Comparator;
 
 /// The key of a row in etcd's bucket of changes: `revision _ place`, and a `t` if the change
 /// deleted its key.
 ///
 /// @param place the number of the change in its revision, from 0 on
 record RowKey(long revision, long place, boolean isDelete) {
+    /// The order of the rows.
+    static final Comparator<RowKey> ORDER =
+            Comparator.comparingLong(RowKey::revision).thenComparingLong(RowKey::place);
+
     private static final int BYTES = 17;
     private static final byte[] DELETED = {'t'};
 

@@ -1,5 +1,7 @@
 package io.balsa.server.etcd.snapshot;
 
+import static io.balsa.server.etcd.snapshot.BoltReader.damaged;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -30,7 +32,17 @@ import java.util.function.UnaryOperator;
 
 /// A snapshot that `etcdctl snapshot save` or `balsa snapshot save` wrote, or the database file of
 /// a stopped member of etcd.
+///
+/// The checksum finds damage, but anybody can compute one. So every number is also checked against
+/// its range when it is read, and a violation is an [IOException].
 public final class SnapshotFile implements StoreContent, Closeable {
+    /// The largest revision, version and auth revision in a snapshot. It leaves a restored store
+    /// more writes than it can ever make before a number overflows.
+    public static final long REVISION_MAX = 1L << 62;
+
+    /// The longest TTL of a lease, as in etcd.
+    public static final long TTL_SECONDS_MAX = 9_000_000_000L;
+
     /// Databases consist of whole pages, so what is left is the checksum.
     private static final int SMALLEST_UNIT = 512;
 
@@ -58,12 +70,35 @@ public final class SnapshotFile implements StoreContent, Closeable {
         this.progress = progress;
         database.forEach(
                 SnapshotWriter.META, (key, value) -> meta.put(new String(key, US_ASCII), value));
-        var compacted = meta.get(SnapshotWriter.COMPACTED);
-        var first = compacted == null ? 0 : rowKey(compacted).revision();
+        var first =
+                Math.max(
+                        compaction(SnapshotWriter.COMPACTED),
+                        compaction(SnapshotWriter.COMPACTION_SCHEDULED));
         this.compactedRevision = first == 0 ? NEVER : first;
-        var last = new long[] {Math.max(compactedRevision, FIRST_REVISION)};
-        rows("reading", (key, _) -> last[0] = Math.max(last[0], key.revision()));
-        this.revision = last[0];
+        this.revision = Math.max(first, lastRowRevision());
+        var _ = leases();
+        UserRows.check(database);
+    }
+
+    /// The revision of a compaction; 0 for none. One that is only scheduled counts, too, because
+    /// etcd may have deleted a part of the history already.
+    private long compaction(String name) throws IOException {
+        var value = meta.get(name);
+        return value == null ? 0 : rowKey(value).revision();
+    }
+
+    /// The first write of a store is at the revision after the first one.
+    private long lastRowRevision() throws IOException {
+        var last = new RowKey[] {new RowKey(FIRST_REVISION, Long.MAX_VALUE, false)};
+        rows(
+                "reading",
+                (row, _) -> {
+                    if (RowKey.ORDER.compare(last[0], row) >= 0) {
+                        throw damaged("revision %d is out of order".formatted(row.revision()));
+                    }
+                    last[0] = row;
+                });
+        return last[0].revision();
     }
 
     /// Opens a snapshot after checking its checksum.
@@ -78,14 +113,41 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// @param progress is told of this and of each later pass through the file
     public static SnapshotFile open(Path path, SortSpace space, Progress progress)
             throws IOException {
+        return open(path, space, progress, Checksum.REQUIRED);
+    }
+
+    /// Whether a file must end with a checksum. One that is there is always verified.
+    public enum Checksum {
+        REQUIRED,
+        /// For `member/snap/db` of etcd, which has none. Damage may go unnoticed.
+        OPTIONAL
+    }
+
+    /// Like [#open(Path, SortSpace, Progress)], possibly for a file without a checksum.
+    public static SnapshotFile open(Path path, SortSpace space, Progress progress, Checksum policy)
+            throws IOException {
         var size = Files.size(path);
         var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(path, size, progress) : "";
         var database = BoltReader.open(path);
         try {
+            if (checksum.isEmpty()) {
+                checkWithoutChecksum(size, policy);
+            }
             return new SnapshotFile(database, checksum, size, space, progress);
         } catch (IOException | RuntimeException failure) {
             database.close();
             throw failure;
+        }
+    }
+
+    private static void checkWithoutChecksum(long size, Checksum policy) throws IOException {
+        if (size % SMALLEST_UNIT != 0) {
+            throw damaged("it was truncated, or bytes were appended");
+        }
+        if (policy == Checksum.REQUIRED) {
+            throw new IOException(
+                    "it has no checksum, so it may be truncated. If it is a copy of etcd's"
+                            + " member/snap/db, use --skip-hash-check");
         }
     }
 
@@ -147,6 +209,9 @@ public final class SnapshotFile implements StoreContent, Closeable {
     public List<Lease> leases() throws IOException {
         var leases = new ArrayList<Lease>();
         database.forEach(SnapshotWriter.LEASES, (_, value) -> leases.add(lease(value)));
+        if (leases.stream().map(Lease::id).distinct().count() != leases.size()) {
+            throw damaged("two leases have the same ID");
+        }
         return leases;
     }
 
@@ -167,6 +232,10 @@ public final class SnapshotFile implements StoreContent, Closeable {
                 default -> in.skipField(tag);
             }
         }
+        if (id == 0) {
+            throw damaged("a lease has no ID");
+        }
+        checkRange("the TTL of a lease", seconds, 0, TTL_SECONDS_MAX);
         var ttlMillis = SECONDS.toMillis(Math.max(1, seconds));
         return new Lease(id, ttlMillis, ttlMillis, 1);
     }
@@ -240,26 +309,40 @@ public final class SnapshotFile implements StoreContent, Closeable {
     }
 
     private static RowKey rowKey(byte[] key) throws IOException {
+        RowKey row;
         try {
-            return RowKey.of(key);
+            row = RowKey.of(key);
         } catch (IllegalArgumentException wrong) {
             throw new IOException("it is damaged: " + wrong.getMessage(), wrong);
         }
+        checkRange("a revision", row.revision(), 0, REVISION_MAX);
+        checkRange("a sub revision", row.place(), 0, Integer.MAX_VALUE);
+        return row;
     }
 
+    /// `etcdutl snapshot restore --bump-revision` leaves an empty row, which changes no key.
     private static KeyValue pair(RowKey row, byte[] value) throws IOException {
         var pair = io.balsa.wire.etcd.KeyValue.parseFrom(value);
         var key = ByteStrings.bytes(pair.getKey());
-        return row.isDelete()
-                ? KeyValue.deleted(key, row.revision())
-                : new KeyValue(
-                        key,
-                        ByteStrings.bytes(pair.getValue()),
-                        pair.getCreateRevision(),
-                        row.revision(),
-                        pair.getVersion(),
-                        pair.getLease(),
-                        (int) row.place());
+        if (row.isDelete() || value.length == 0) {
+            return KeyValue.deleted(key, row.revision());
+        }
+        checkRange("a create revision", pair.getCreateRevision(), 1, row.revision());
+        checkRange("the version of a key", pair.getVersion(), 1, REVISION_MAX);
+        return new KeyValue(
+                key,
+                ByteStrings.bytes(pair.getValue()),
+                pair.getCreateRevision(),
+                row.revision(),
+                pair.getVersion(),
+                pair.getLease(),
+                (int) row.place());
+    }
+
+    static void checkRange(String what, long value, long min, long max) throws IOException {
+        if (value < min || value > max) {
+            throw damaged("%s is %d, not between %d and %d".formatted(what, value, min, max));
+        }
     }
 
     @Override

@@ -35,6 +35,9 @@ public final class SnapshotWriter implements Closeable {
     /// Under this key of [#META] is the first revision that can be read.
     static final String COMPACTED = "finishedCompactRev";
 
+    /// Under this key of [#META] is the revision of the latest compaction that has begun.
+    static final String COMPACTION_SCHEDULED = "scheduledCompactRev";
+
     /// Under this key of [#META] is the id of the cluster. Only Balsa has it.
     static final String CLUSTER = "balsaCluster";
 
@@ -95,7 +98,7 @@ public final class SnapshotWriter implements Closeable {
         if (compacted > 0) {
             var revision = new RowKey(compacted, 0, false).encoded();
             taker.take(bytes(COMPACTED), revision);
-            taker.take(bytes("scheduledCompactRev"), revision);
+            taker.take(bytes(COMPACTION_SCHEDULED), revision);
         }
         taker.take(bytes("term"), number(last.term()));
     }

@@ -121,4 +121,52 @@ record UserRows(AuthState state) {
         }
         return new Role(row.getName().toStringUtf8(), permissions);
     }
+
+    /// Refuses rows that [#read] would restore as other users, or with authentication disabled.
+    static void check(BoltReader database) throws IOException {
+        var hasRoot = new boolean[1];
+        database.forEach(
+                USERS,
+                (key, value) -> {
+                    var user = io.balsa.wire.etcd.User.parseFrom(value);
+                    checkName("user", key, user.getName());
+                    hasRoot[0] |=
+                            user.getName().toStringUtf8().equals(AuthState.ROOT)
+                                    && user.getRolesList().contains(Role.ROOT);
+                });
+        database.forEach(
+                ROLES,
+                (key, value) -> {
+                    checkName("role", key, io.balsa.wire.etcd.Role.parseFrom(value).getName());
+                    var _ = role(value);
+                });
+        database.forEach(SETTINGS, (key, value) -> checkSetting(key, value, hasRoot[0]));
+    }
+
+    private static void checkName(String kind, byte[] key, ByteString name) throws IOException {
+        if (name.isEmpty() || !name.isValidUtf8()) {
+            throw new IOException("the name of a %s is empty or not valid UTF-8".formatted(kind));
+        }
+        if (!Arrays.equals(key, name.toByteArray())) {
+            throw BoltReader.damaged("a %s is stored under another name".formatted(kind));
+        }
+    }
+
+    private static void checkSetting(byte[] key, byte[] value, boolean hasRoot) throws IOException {
+        if (Arrays.equals(key, bytes(ENABLED))) {
+            if (value.length != 1 || (value[0] != 0 && value[0] != 1)) {
+                throw BoltReader.damaged("authentication is neither enabled nor disabled");
+            }
+            if (value[0] == 1 && !hasRoot) {
+                throw BoltReader.damaged(
+                        "authentication is enabled without a user root that has the role root");
+            }
+        } else if (Arrays.equals(key, bytes(REVISION))) {
+            if (value.length != Long.BYTES) {
+                throw BoltReader.damaged("the auth revision is not a number");
+            }
+            var revision = ByteBuffer.wrap(value).getLong();
+            SnapshotFile.checkRange("the auth revision", revision, 0, SnapshotFile.REVISION_MAX);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.balsa.server.etcd.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -27,6 +28,7 @@ import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.command.CommandFormat;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.Sha256;
+import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +38,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -234,6 +238,29 @@ class SnapshotFileTest {
                 .isInstanceOf(IOException.class);
     }
 
+    @Test
+    void isRefusedWithAnyOtherLength() throws Exception {
+        write(5);
+        var file = save();
+        var bytes = Files.readAllBytes(file);
+        Files.write(file, new byte[BoltFormat.PAGE_BYTES], StandardOpenOption.APPEND);
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (var length = channel.size(); length >= 0; length--) {
+                channel.truncate(length);
+                if (length != bytes.length) {
+                    assertThatIOException().isThrownBy(() -> SnapshotFile.open(file));
+                }
+                if (length < bytes.length && length != bytes.length - Sha256.BYTES) {
+                    assertThatIOException().isThrownBy(() -> openDatabase(file));
+                }
+            }
+        }
+    }
+
+    private static SnapshotFile openDatabase(Path file) throws IOException {
+        return SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL);
+    }
+
     /// A copied database has no checksum, so anything may be in it.
     @Test
     void aDatabaseWithNonsenseEndsWithAnErrorAtWorst() throws Exception {
@@ -251,7 +278,7 @@ class SnapshotFileTest {
                 damaged[page * BoltFormat.PAGE_BYTES + place] = (byte) random.nextInt(256);
             }
             Files.write(file, damaged);
-            try (var snapshot = SnapshotFile.open(file)) {
+            try (var snapshot = openDatabase(file)) {
                 snapshot.leases();
                 snapshot.pairs(_ -> {});
                 snapshot.changes(_ -> {});
@@ -274,7 +301,7 @@ class SnapshotFileTest {
         numbers.putInt(firstValueSize, 3_000)
                 .putInt(firstValueSize + BoltFormat.ELEMENT_BYTES, 3_000);
         Files.write(file, database);
-        assertThatThrownBy(() -> SnapshotFile.open(file)).hasMessageContaining("overlap");
+        assertThatThrownBy(() -> openDatabase(file)).hasMessageContaining("overlap");
     }
 
     @Test

@@ -1,0 +1,20 @@
+package io.balsa.cli.snapshot;
+
+import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
+
+import picocli.CommandLine.Option;
+
+/// `--skip-hash-check`, named as in etcdutl.
+final class ChecksumOption {
+    @Option(
+            names = "--skip-hash-check",
+            description = {
+                "Accept a file without a checksum: a copy of etcd's member/snap/db.",
+                "A file that has a checksum is still verified."
+            })
+    private boolean isOptional;
+
+    Checksum checksum() {
+        return isOptional ? Checksum.OPTIONAL : Checksum.REQUIRED;
+    }
+}
