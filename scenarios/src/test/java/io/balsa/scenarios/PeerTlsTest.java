@@ -43,7 +43,12 @@ class PeerTlsTest {
         cluster.write(cluster.awaitLeader(cluster.members()), "a", "1", 1);
         cluster.awaitEverywhere(Map.of("a", "1"));
         stranger.kill();
-        TestAuthority.named("strangers").issue("member").write(cluster.home(STRANGER), "member");
+        var unknown = TestAuthority.named("strangers");
+        unknown.issue("member").write(cluster.home(STRANGER), "member");
+        // A member that does not trust its own certificate does not start.
+        Files.writeString(
+                cluster.home(STRANGER).resolve("ca.pem"),
+                authority.certificate() + unknown.certificate());
         stranger.start();
         var first = cluster.awaitLeader(cluster.without(STRANGER));
         cluster.write(first, "b", "2", 2);

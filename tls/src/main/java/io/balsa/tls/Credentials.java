@@ -139,6 +139,7 @@ public final class Credentials implements AutoCloseable {
         judged = found;
         try {
             var loaded = LoadedCredentials.of(found, clock.instant());
+            warnOfRisks(this.loaded.peer(), loaded.peer());
             this.loaded = loaded;
             LOG.info(
                     "new TLS files for {} are in use{}",
@@ -146,6 +147,14 @@ public final class Credentials implements AutoCloseable {
                     expiry().map(expiry -> ", the certificate expires at " + expiry).orElse(""));
         } catch (TlsException broken) {
             keep(String.valueOf(broken.getMessage()));
+        }
+    }
+
+    private void warnOfRisks(@Nullable PeerCertificate previous, @Nullable PeerCertificate next) {
+        if (previous != null && next != null) {
+            for (var risk : next.risksAfter(previous)) {
+                LOG.warn("other members may refuse the new certificate of {}: {}", name, risk);
+            }
         }
     }
 

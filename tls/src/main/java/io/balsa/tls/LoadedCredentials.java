@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.tls.TlsFiles.Part;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -22,14 +24,19 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /// Files that were read and can be used.
 ///
 /// @param context shows the certificate and trusts the authorities
 /// @param shown the own certificate with its chain; empty without one
 /// @param believed the trusted authorities; empty if they are the JDK's defaults
+/// @param peer the certificate as other members see it; null unless these are a peer's files
 record LoadedCredentials(
-        SSLContext context, List<CertificateValidity> shown, List<CertificateValidity> believed) {
+        SSLContext context,
+        List<CertificateValidity> shown,
+        List<CertificateValidity> believed,
+        @Nullable PeerCertificate peer) {
     private static final byte[] PROBE = "does the key fit?".getBytes(US_ASCII);
 
     /// @throws TlsException if they cannot be used, or are expired at `now`
@@ -49,13 +56,18 @@ record LoadedCredentials(
             authorities = certificates(files, Part.AUTHORITIES);
             believed = believing(authorities);
         }
+        var peer =
+                files.isPeer() && keys != null && believed != null
+                        ? PeerCertificate.checked(files, chain, (X509TrustManager) believed[0])
+                        : null;
         try {
             var context = SSLContext.getInstance("TLS");
             context.init(keys, believed, null);
             return new LoadedCredentials(
                     context,
                     CertificateValidity.of(files, Part.CERTIFICATE, chain),
-                    CertificateValidity.of(files, Part.AUTHORITIES, authorities));
+                    CertificateValidity.of(files, Part.AUTHORITIES, authorities),
+                    peer);
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException("this Java knows no TLS", broken);
         }

@@ -17,7 +17,8 @@ import java.util.Map;
 /// The content of the files at one moment. Two are equal if no byte has changed.
 ///
 /// @param contents the content for each purpose
-record TlsFileContents(Map<Part, Content> contents) {
+/// @param isPeer see [TlsFiles#isPeer]
+record TlsFileContents(Map<Part, Content> contents, boolean isPeer) {
     /// Larger than any certificate chain or list of authorities.
     static final int BYTES_MAX = 4 << 20;
 
@@ -35,7 +36,7 @@ record TlsFileContents(Map<Part, Content> contents) {
         if (authorities != null) {
             contents.put(Part.AUTHORITIES, read(Part.AUTHORITIES, authorities));
         }
-        return new TlsFileContents(contents);
+        return new TlsFileContents(contents, files.isPeer());
     }
 
     private static Content read(Part part, Path file) throws TlsException {

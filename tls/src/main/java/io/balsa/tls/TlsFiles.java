@@ -9,7 +9,19 @@ import java.time.Clock;
 ///
 /// @param own the own certificate and key; null for a client without one
 /// @param authorities the certificates of trusted authorities; null for the JDK's defaults
-public record TlsFiles(@Nullable Own own, @Nullable Path authorities) {
+/// @param isPeer are they a member's files for other members? Then the certificate must be one that
+///   a member with the same authorities accepts, both from a server and from a client
+public record TlsFiles(@Nullable Own own, @Nullable Path authorities, boolean isPeer) {
+    /// The files of a client, or of a port for clients.
+    public TlsFiles(@Nullable Own own, @Nullable Path authorities) {
+        this(own, authorities, false);
+    }
+
+    /// The same files, for connections between members.
+    public TlsFiles asPeer() {
+        return new TlsFiles(own, authorities, true);
+    }
+
     /// A certificate and its key.
     ///
     /// @param certificate the certificate, followed by its chain

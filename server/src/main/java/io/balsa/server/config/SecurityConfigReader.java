@@ -82,7 +82,9 @@ final class SecurityConfigReader {
                             .formatted(section, CERTIFICATE, section, KEY));
             return null;
         }
-        var files = new TlsFiles(new TlsFiles.Own(certificate, key), authorities);
+        var files =
+                new TlsFiles(
+                        new TlsFiles.Own(certificate, key), authorities, section.equals(PEERS));
         check(section, files);
         return files;
     }

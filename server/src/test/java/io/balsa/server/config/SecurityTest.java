@@ -3,6 +3,7 @@ package io.balsa.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.TestCertificates;
 import io.balsa.server.auth.TokenFile;
 import io.balsa.tls.TlsFiles;
@@ -46,7 +47,8 @@ class SecurityTest {
                     assertThat(tls.files().authorities()).isEqualTo(folder.resolve("ca.pem"));
                 });
         var own = new TlsFiles.Own(folder.resolve("peers.pem"), folder.resolve("peers-key.pem"));
-        assertThat(security.peers()).isEqualTo(new TlsFiles(own, folder.resolve("ca.pem")));
+        assertThat(security.peers())
+                .isEqualTo(new TlsFiles(own, folder.resolve("ca.pem")).asPeer());
         assertThat(security.admin().token()).isEqualTo(new TokenFile(folder.resolve("token")));
         assertThat(security.admin().admitsCertificates()).isTrue();
         assertThat(security.secret()).isNotNull();
@@ -86,6 +88,13 @@ class SecurityTest {
         Files.writeString(folder.resolve("secret"), "balsa\n");
 
         expect("holds no shared secret: write 16 to 1024 visible characters into it");
+    }
+
+    @Test
+    void refusesAPeerCertificateOfAnotherAuthority() throws Exception {
+        TestAuthority.named("another").issue("peers").write(folder, "peers");
+
+        expect("peer_tls.cert_file: other members would refuse");
     }
 
     @Test

@@ -53,11 +53,31 @@ public final class TestAuthority {
     /// A certificate for a process on loopback, valid for another time, which may have passed
     /// already.
     public Issued issue(String name, Duration validity) {
+        return issue(name, validity, new CertificateBuilder());
+    }
+
+    /// Like [#issue(String)], but only valid for a server.
+    public Issued issueForServer(String name) {
+        var builder = new CertificateBuilder().addExtendedKeyUsageServerAuth();
+        return issue(name, Duration.ofHours(1), builder);
+    }
+
+    /// Like [#issue(String)], but only valid for a client.
+    public Issued issueForClient(String name) {
+        var builder = new CertificateBuilder().addExtendedKeyUsageClientAuth();
+        return issue(name, Duration.ofHours(1), builder);
+    }
+
+    /// Like [#issue(String)], and also valid for `host`.
+    public Issued issueForHost(String name, String host) {
+        return issue(name, Duration.ofHours(1), new CertificateBuilder().addSanDnsName(host));
+    }
+
+    private Issued issue(String name, Duration validity, CertificateBuilder builder) {
         try {
             var now = Instant.now();
             var issued =
-                    new CertificateBuilder()
-                            .ecp256()
+                    builder.ecp256()
                             .subject("CN=" + name)
                             .addSanDnsName("localhost")
                             .addSanIpAddress("127.0.0.1")

@@ -1,0 +1,118 @@
+package io.balsa.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.testkit.certificate.TestAuthority;
+import io.balsa.raft.testkit.certificate.TestAuthority.Issued;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+class PeerCertificateTest {
+    @RegisterExtension final CapturedLog log = new CapturedLog(Credentials.class);
+
+    @TempDir private Path folder = Path.of("");
+
+    private final TestAuthority authority = TestAuthority.named("authority");
+    private final TestAuthority next = TestAuthority.named("next");
+    private TlsFiles files = new TlsFiles(null, null);
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        var own = authority.issue("member").write(folder, "member");
+        var trusted = authority.write(folder.resolve("ca.pem"));
+        files = new TlsFiles(new TlsFiles.Own(own.certificate(), own.key()), trusted).asPeer();
+    }
+
+    @Test
+    void refusesWhatOtherMembersWouldRefuse() throws Exception {
+        expectRefusal(next.issue("member"), "first add its authority");
+        expectRefusal(TestAuthority.named("authority").issue("member"), "does not verify");
+        expectRefusal(authority.issueForServer("member"), "serverAuth,clientAuth");
+        expectRefusal(authority.issueForClient("member"), "serverAuth,clientAuth");
+        expectRefusal(authority.issue("member", Duration.ofDays(-1)), "expired");
+    }
+
+    private void expectRefusal(Issued certificate, String message) throws Exception {
+        authority.issue("member").write(folder, "member");
+        try (var credentials = open()) {
+            certificate.write(folder, "member");
+
+            assertThat(reloads(credentials)).isFalse();
+            assertThat(warnings().getLast()).contains("the old ones stay", message);
+            assertThatThrownBy(files::check).hasMessageContaining(message);
+            assertThatThrownBy(this::open).hasMessageContaining(message);
+        }
+    }
+
+    @Test
+    void followsARotationOfTheAuthorityWithoutAWarning() throws Exception {
+        try (var credentials = open()) {
+            Files.writeString(
+                    folder.resolve("ca.pem"), authority.certificate() + next.certificate());
+            assertThat(reloads(credentials)).isTrue();
+            next.issue("member").write(folder, "member");
+            assertThat(reloads(credentials)).isTrue();
+            next.write(folder.resolve("ca.pem"));
+            assertThat(reloads(credentials)).isTrue();
+        }
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void warnsWhenAuthorityAndCertificateChangeAtOnce() throws Exception {
+        try (var credentials = open()) {
+            next.issue("member").write(folder, "member");
+            next.write(folder.resolve("ca.pem"));
+
+            assertThat(reloads(credentials)).isTrue();
+        }
+        assertThat(warnings()).singleElement().asString().contains("not trusted until now");
+    }
+
+    @Test
+    void warnsWhenAHostIsNoLongerNamed() throws Exception {
+        authority.issueForHost("member", "one.example").write(folder, "member");
+        try (var credentials = open()) {
+            authority.issue("member").write(folder, "member");
+
+            assertThat(reloads(credentials)).isTrue();
+        }
+        assertThat(warnings()).singleElement().asString().contains("no longer names one.example");
+    }
+
+    @Test
+    void leavesTheCertificateOfAClientPortAlone() throws Exception {
+        next.issueForServer("member").write(folder, "member");
+
+        new TlsFiles(files.own(), files.authorities()).check();
+    }
+
+    /// The name tells these lines from those of tests that run at the same time.
+    private Credentials open() throws TlsException {
+        return Credentials.unwatched(folder.toString(), files, Clock.systemUTC());
+    }
+
+    private List<String> warnings() {
+        return log.all().stream()
+                .filter(line -> line.startsWith("WARN") && line.contains(folder.toString()))
+                .toList();
+    }
+
+    private static boolean reloads(Credentials credentials) {
+        var before = credentials.context();
+        credentials.look();
+        credentials.look();
+        return !credentials.context().equals(before);
+    }
+}
