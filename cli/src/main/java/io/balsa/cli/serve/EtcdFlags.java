@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /// What etcd is told by its command line, its environment and its configuration file, by the names
@@ -60,7 +61,7 @@ final class EtcdFlags {
     }
 
     private void read(List<String> arguments) {
-        for (var rest = arguments.iterator(); rest.hasNext(); ) {
+        for (var rest = arguments.listIterator(); rest.hasNext(); ) {
             var argument = rest.next();
             var flag = argument.replaceFirst("^--?", "");
             if (flag.equals(argument) || flag.isEmpty()) {
@@ -72,12 +73,19 @@ final class EtcdFlags {
                 values.put(flag.substring(0, equals), flag.substring(equals + 1));
             } else if (SWITCHES.contains(flag)) {
                 values.put(flag, "true");
-            } else if (rest.hasNext()) {
+            } else if (rest.hasNext() && !isFlag(arguments.get(rest.nextIndex()))) {
                 values.put(flag, rest.next());
+            } else if (flag.startsWith("experimental-")) {
+                values.put(flag, "true");
             } else {
                 throw CommandLineFailure.usage("--%s needs a value".formatted(flag));
             }
         }
+    }
+
+    /// A flag is never the value of the one before it, which may be a switch that is unknown here.
+    private static boolean isFlag(String argument) {
+        return argument.matches("(?s)--?[a-zA-Z].*");
     }
 
     private void read(File file) {
@@ -85,9 +93,9 @@ final class EtcdFlags {
             var content = new YAMLMapper().readTree(file);
             for (var entry : content.properties()) {
                 switch (entry.getKey()) {
-                    case "client-transport-security" -> put("", entry.getValue());
-                    case "peer-transport-security" -> put("peer-", entry.getValue());
-                    default -> put(entry.getKey(), entry.getValue().asText(), entry.getValue());
+                    case "client-transport-security" -> putSection("", entry.getValue());
+                    case "peer-transport-security" -> putSection("peer-", entry.getValue());
+                    default -> put(entry.getKey(), entry.getValue());
                 }
             }
         } catch (IOException failure) {
@@ -96,17 +104,29 @@ final class EtcdFlags {
         }
     }
 
-    private void put(String prefix, JsonNode security) {
-        security.properties()
-                .forEach(entry ->
-                        put(prefix + entry.getKey(), entry.getValue().asText(), entry.getValue()));
+    private void putSection(String prefix, JsonNode security) {
+        if (!security.isObject() && !security.isNull()) {
+            throw CommandLineFailure.usage(
+                    "a transport-security section has keys such as cert-file, not " + security);
+        }
+        security.properties().forEach(entry -> put(prefix + entry.getKey(), entry.getValue()));
     }
 
-    /// Empty values and lists, such as those of the log outputs, say nothing that matters here.
-    private void put(String flag, String text, JsonNode value) {
-        if (value.isValueNode() && !text.isEmpty() && !text.equals("null")) {
+    /// Only empty values are left out: a list may be a restriction, such as `cipher-suites`.
+    private void put(String flag, JsonNode value) {
+        var text = text(value);
+        if (!text.isEmpty()) {
             values.put(flag, text);
         }
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isContainerNode()) {
+            var parts = new StringJoiner(",");
+            value.forEach(part -> parts.add(text(part)));
+            return parts.toString();
+        }
+        return value.isNull() ? "" : value.asText();
     }
 
     /// Removes a value, and returns it; null without one.
@@ -118,6 +138,18 @@ final class EtcdFlags {
     String take(String flag, String unlessTold) {
         var value = values.remove(flag);
         return value == null ? unlessTold : value;
+    }
+
+    /// Removes a switch, and returns its value, which is written as Go's `ParseBool` expects.
+    boolean takeSwitch(String flag, boolean byDefault) {
+        var value = take(flag, String.valueOf(byDefault));
+        return switch (value) {
+            case "1", "t", "T", "true", "True", "TRUE" -> true;
+            case "0", "f", "F", "false", "False", "FALSE" -> false;
+            default ->
+                    throw CommandLineFailure.usage(
+                            "--%s is true or false, not '%s'".formatted(flag, value));
+        };
     }
 
     /// The flags that nobody has taken.

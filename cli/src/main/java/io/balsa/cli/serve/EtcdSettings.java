@@ -2,6 +2,7 @@ package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
+import io.balsa.server.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Settings of a member of Balsa that do what etcd's flags say.
 ///
@@ -23,31 +23,23 @@ final class EtcdSettings {
     /// Flags with the same meaning here.
     private static final Map<String, String> SAME =
             Map.ofEntries(
-                    Map.entry("cert-file", "tls.cert_file"),
-                    Map.entry("client-cert-auth", "tls.client_cert_auth"),
                     Map.entry("election-timeout", "raft.election_timeout_ms"),
                     Map.entry("heartbeat-interval", "raft.heartbeat_interval_ms"),
                     Map.entry("initial-cluster-token", "cluster.name"),
-                    Map.entry("key-file", "tls.key_file"),
                     Map.entry("max-concurrent-streams", "limits.calls_per_connection_max"),
                     Map.entry("max-request-bytes", "limits.request_bytes_max"),
                     Map.entry("max-txn-ops", "limits.txn_operations_max"),
-                    Map.entry("peer-cert-file", "peer_tls.cert_file"),
-                    Map.entry("peer-key-file", "peer_tls.key_file"),
-                    Map.entry("peer-trusted-ca-file", "peer_tls.trusted_ca_file"),
                     Map.entry("quota-backend-bytes", "limits.store_bytes_max"),
-                    Map.entry("snapshot-count", "snapshot.entries_max"),
-                    Map.entry("trusted-ca-file", "tls.trusted_ca_file"));
+                    Map.entry("snapshot-count", "snapshot.entries_max"));
 
-    /// Flags that need not do anything here.
+    /// Flags that need not do anything here. Those that protect something are in [EtcdSecurity].
     private static final Pattern NEEDLESS =
             Pattern.compile(
-                    "advertise-client-urls|backend-.*|bcrypt-cost|enable-grpc-gateway|enable-pprof"
-                            + "|enable-v2|experimental-.*|feature-gates|grpc-keepalive-.*|log-.*"
-                            + "|logger|max-snapshots|max-wals|peer-client-cert-auth|pre-vote|proxy"
+                    "backend-.*|enable-pprof|enable-v2|experimental-.*|feature-gates"
+                            + "|grpc-keepalive-.*|log-.*|logger|max-snapshots|max-wals|pre-vote"
                             + "|socket-reuse-.*|strict-reconfig-check|unsafe-no-fsync|wal-dir");
 
-    private static final Pattern URL = Pattern.compile("https?://([^/]+:\\d+)/?");
+    private static final String PEER_URL = "http://localhost:2380";
 
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
@@ -80,17 +72,17 @@ final class EtcdSettings {
         var name = flags.take("name", "default");
         var folder = flags.take("data-dir", name + ".etcd");
         settings.put("node.data_dir", folder);
-        members(name, Path.of(folder));
-        settings.put("node.listen_addr", address("listen-peer-urls", "http://localhost:2380"));
-        settings.put("http.listen_addr", address("listen-client-urls", "http://localhost:2379"));
-        var metrics = flags.take("listen-metrics-urls");
-        if (metrics != null) {
-            settings.put("metrics.listen_addr", only("listen-metrics-urls", metrics));
-        }
+        var security = new EtcdSecurity(flags, settings, notes);
+        security.restrictions();
+        var own = flags.take("initial-advertise-peer-urls", PEER_URL);
+        var cluster = cluster(flags.take("initial-cluster", name + "=" + own));
+        members(name, Path.of(folder), cluster);
+        var advertised = new ArrayList<>(cluster.values());
+        advertised.add(EtcdUrls.parse("initial-advertise-peer-urls", own));
+        security.peers(listenForPeers(own), advertised);
+        listenForMetrics();
+        security.clients(listenForClients(), Path.of(folder));
         SAME.forEach((flag, key) -> put(key, flags.take(flag)));
-        if (flags.take("auto-tls", "false").equals("true")) {
-            encrypt(Path.of(folder));
-        }
         put("logging.level", level(flags.take("log-level")));
         var silence = flags.take("watch-progress-notify-interval");
         put("limits.watch_silence_ms", silence == null ? null : "" + millis(silence));
@@ -116,29 +108,9 @@ final class EtcdSettings {
         }
     }
 
-    /// As in etcd, a certificate that was given counts for more.
-    private void encrypt(Path folder) {
-        if (settings.containsKey("tls.cert_file")) {
-            notes.add("--auto-tls has no effect, because there is --cert-file");
-            return;
-        }
-        var listening = settings.getOrDefault("http.listen_addr", "").replaceFirst(":\\d+$", "");
-        var hosts =
-                Stream.of("localhost", "127.0.0.1", listening.replaceAll("[\\[\\]]", ""))
-                        .filter(host -> !host.isEmpty() && !host.equals("0.0.0.0"))
-                        .distinct()
-                        .toList();
-        // Beside the data, because that folder belongs to the member alone.
-        var files = folder.resolveSibling(folder.getFileName() + "-tls");
-        var own = SelfSignedCertificate.in(files, hosts);
-        settings.put("tls.cert_file", own.certificate().toString());
-        settings.put("tls.key_file", own.key().toString());
-        notes.add("--auto-tls: clients that check certificates must trust " + own.certificate());
-    }
-
-    private void members(String name, Path folder) {
-        var own = flags.take("initial-advertise-peer-urls", "http://localhost:2380");
-        var addresses = addresses(flags.take("initial-cluster", name + "=" + own));
+    private void members(String name, Path folder, SortedMap<String, EtcdUrls> cluster) {
+        var addresses = new TreeMap<String, Address>();
+        cluster.forEach((member, urls) -> addresses.put(member, urls.addresses().getFirst()));
         var names = List.copyOf(addresses.keySet());
         if (!names.contains(name)) {
             throw CommandLineFailure.usage(
@@ -166,54 +138,72 @@ final class EtcdSettings {
         put("cluster.peers", String.join(",", others));
     }
 
-    /// The address of each member by its name.
-    private static SortedMap<String, String> addresses(String cluster) {
-        var addresses = new TreeMap<String, String>();
-        for (var member : cluster.split(",", -1)) {
+    /// The URL of each member by its name.
+    private static SortedMap<String, EtcdUrls> cluster(String list) {
+        var cluster = new TreeMap<String, EtcdUrls>();
+        for (var member : list.split(",", -1)) {
             var equals = member.indexOf('=');
             if (equals < 0) {
                 throw CommandLineFailure.usage(
                         "--initial-cluster is a list such as a=http://10.0.0.1:2380,b=…, not "
-                                + cluster);
+                                + list);
             }
-            var previous =
-                    addresses.put(
-                            member.substring(0, equals).strip(),
-                            only("initial-cluster", member.substring(equals + 1)));
+            var url = EtcdUrls.parse("initial-cluster", member.substring(equals + 1));
+            var previous = cluster.put(member.substring(0, equals).strip(), url);
             if (previous != null) {
                 throw CommandLineFailure.usage(
                         "--initial-cluster: a member of Balsa has one address, not "
-                                + previous
+                                + previous.addresses().getFirst()
                                 + " and another one");
             }
         }
-        return addresses;
+        return cluster;
     }
 
-    /// One address for all URLs. Etcd listens at each of them.
-    private String address(String flag, String unlessTold) {
-        var urls = List.of(flags.take(flag, unlessTold).split(","));
-        if (urls.size() == 1) {
-            return only(flag, urls.getFirst());
-        }
-        var ports = urls.stream().map(url -> only(flag, url).replaceFirst(".*:", "")).distinct();
-        var all = ports.toList();
-        if (all.size() > 1) {
-            throw CommandLineFailure.usage(
-                    "--%s: a member of Balsa listens at one port, not at %s"
-                            .formatted(flag, String.join(" and ", all)));
-        }
-        notes.add("--%s: it listens at port %s of all addresses".formatted(flag, all.getFirst()));
-        return "0.0.0.0:" + all.getFirst();
+    private EtcdUrls listenForClients() {
+        var flag = "listen-client-urls";
+        var urls = EtcdUrls.parse(flag, flags.take(flag, "http://localhost:2379"));
+        var addresses = urls.listenAddresses(flags.take("advertise-client-urls", ""));
+        settings.put("http.listen_addr", addresses.getFirst().toString());
+        var hosts =
+                addresses.stream().skip(1).map(each -> each.toString().replaceFirst(":\\d+$", ""));
+        put("http.additional_listen_hosts", String.join(",", hosts.toList()));
+        return urls;
     }
 
-    private static String only(String flag, String url) {
-        var match = URL.matcher(url.strip());
-        if (!match.matches()) {
-            throw CommandLineFailure.usage(
-                    "--%s: one URL such as http://10.0.0.1:2380, not %s".formatted(flag, url));
+    private EtcdUrls listenForPeers(String advertised) {
+        var urls = EtcdUrls.parse("listen-peer-urls", flags.take("listen-peer-urls", PEER_URL));
+        settings.put("node.listen_addr", single(urls, advertised).toString());
+        return urls;
+    }
+
+    private void listenForMetrics() {
+        var list = flags.take("listen-metrics-urls", "");
+        if (list.isEmpty()) {
+            return;
         }
-        return match.group(1);
+        var urls = EtcdUrls.parse("listen-metrics-urls", list);
+        if (urls.isTls()) {
+            throw CommandLineFailure.usage(
+                    "--listen-metrics-urls: the metrics port has no TLS. Use http://, or remove"
+                            + " the flag and read /metrics at the client port");
+        }
+        settings.put("metrics.listen_addr", single(urls, "").toString());
+    }
+
+    /// The address of a port that can have only one. No other machine misses a loopback address.
+    private Address single(EtcdUrls urls, String advertised) {
+        var addresses = urls.listenAddresses(advertised);
+        var first = addresses.getFirst();
+        for (var other : addresses.subList(1, addresses.size())) {
+            if (!EtcdUrls.isLoopback(other)) {
+                throw CommandLineFailure.usage(
+                        "--%s: this port listens at one address, not at %s and %s"
+                                .formatted(urls.flag(), first, other));
+            }
+            notes.add("--%s: it listens at %s, not at %s".formatted(urls.flag(), first, other));
+        }
+        return first;
     }
 
     private static @Nullable String level(@Nullable String level) {

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.cli.CliRunner;
+import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.net.ConnectException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +39,8 @@ class EtcdCommandTest {
                 settings(
                         "--name=m2",
                         "--data-dir=/tmp/nothing/here",
-                        "--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.2:2379",
-                        "--advertise-client-urls=https://10.0.0.2:2379",
+                        "--listen-client-urls=http://127.0.0.1:2379,http://10.0.0.2:2379",
+                        "--advertise-client-urls=http://10.0.0.2:2379",
                         "--initial-advertise-peer-urls=http://b:2381",
                         "--listen-peer-urls=http://10.0.0.2:2381",
                         "--listen-metrics-urls=http://127.0.0.1:2381",
@@ -49,15 +54,13 @@ class EtcdCommandTest {
                 .containsEntry("node.node_id", "2")
                 .containsEntry("node.advertise_addr", "b:2381")
                 .containsEntry("node.listen_addr", "10.0.0.2:2381")
-                .containsEntry("http.listen_addr", "0.0.0.0:2379")
+                .containsEntry("http.listen_addr", "10.0.0.2:2379")
+                .containsEntry("http.additional_listen_hosts", "127.0.0.1")
                 .containsEntry("cluster.peers", "1=10.0.0.1:2380,3=10.0.0.3:2380")
                 .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
-                .containsExactly(
-                        "--listen-client-urls: it listens at port 2379 of all addresses",
-                        "without effect here: --advertise-client-urls,"
-                                + " --experimental-initial-corrupt-check");
+                .containsExactly("without effect here: --experimental-initial-corrupt-check");
         assertThat(settings("--name", "m1", THREE).values())
                 .containsEntry("cluster.bootstrap", "true");
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();
@@ -79,6 +82,8 @@ class EtcdCommandTest {
                         """
                         name: b
                         log-outputs: [stderr]
+                        listen-client-urls: https://localhost:2379
+                        listen-peer-urls: https://localhost:2380
                         auto-compaction-mode: revision
                         auto-compaction-retention: "1000"
                         client-transport-security:
@@ -103,7 +108,7 @@ class EtcdCommandTest {
             value = {
                 "--peer-auto-tls | --peer-auto-tls: not supported",
                 "--discovery=x | --discovery: not supported",
-                "--listen-client-urls=unix://x | one URL such as",
+                "--listen-client-urls=unix://x | a URL such as",
                 "--listen-client-urls=http://a:1,http://a:2 | one port",
                 "--name=x --initial-cluster=y=http://a:1 | does not name this member",
                 "--initial-cluster-state=existing | etcdctl member add",
@@ -126,6 +131,28 @@ class EtcdCommandTest {
             member.await("ready to serve client requests");
 
             assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
+        }
+    }
+
+    /// On Linux, every address that begins with 127 is this machine's.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void listensAtEachGivenAddressAndAtNoOther() throws Exception {
+        int port = FreePorts.choose(1).getFirst();
+        try (var member =
+                ServeProcess.of(
+                        "etcd",
+                        "--data-dir=" + folder.resolve("data"),
+                        "--listen-peer-urls=http://127.0.0.1:0",
+                        "--listen-client-urls=http://127.0.0.1:%d,http://127.0.0.2:%d,http://localhost:%d"
+                                .formatted(port, port, port))) {
+            member.await("ready to serve client requests");
+
+            assertThat(CliRunner.run("put", "-e", "127.0.0.1:" + port, "a", "b").exitCode())
+                    .isZero();
+            assertThat(CliRunner.run("get", "-e", "127.0.0.2:" + port, "a").out()).contains("b");
+            assertThatThrownBy(() -> new Socket("127.0.0.3", port).close())
+                    .isInstanceOf(ConnectException.class);
         }
     }
 

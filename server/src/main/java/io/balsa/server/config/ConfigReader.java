@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -159,7 +160,28 @@ public final class ConfigReader {
                     "http.listen_addr must not be node.listen_addr: clients and members have a"
                             + " port each");
         }
-        return new Http(enabled, listen, corsOrigins());
+        return new Http(enabled, listen, corsOrigins(), additionalAddresses(listen));
+    }
+
+    private List<Address> additionalAddresses(Address listen) {
+        var key = "http.additional_listen_hosts";
+        var addresses = new ArrayList<Address>();
+        for (var host : settings.text(key, "").split(",", -1)) {
+            try {
+                if (!host.isBlank()) {
+                    addresses.add(Address.parse(host.strip() + ":" + listen.port()));
+                }
+            } catch (IllegalArgumentException _) {
+                settings.complain(
+                        key,
+                        "%s has hosts without a port, such as 127.0.0.1 or [::1], not \"%s\""
+                                .formatted(key, host.strip()));
+            }
+        }
+        if (!addresses.isEmpty() && (listen.port() == 0 || listen.isWildcard())) {
+            settings.complain(key, key + " needs one host and a fixed port in http.listen_addr");
+        }
+        return List.copyOf(addresses);
     }
 
     private Set<String> corsOrigins() {

@@ -35,6 +35,7 @@ final class SecurityConfigReader {
     Security security() {
         var files = files(CLIENTS);
         var demands = settings.flag(CLIENT_AUTH, false);
+        var commonNameIsUser = settings.flag("tls.common_name_is_user", true);
         var peers = files(PEERS);
         if (peers != null && peers.authorities() == null) {
             settings.complain(
@@ -46,7 +47,7 @@ final class SecurityConfigReader {
         var admin = new Admin(token(), settings.flag(ADMIN_AUTH, false));
         expectAuthorities(CLIENT_AUTH, demands, files);
         expectAuthorities(ADMIN_AUTH, admin.admitsCertificates(), files);
-        var clients = files == null ? null : new ClientTls(files, demands);
+        var clients = files == null ? null : new ClientTls(files, demands, commonNameIsUser);
         return new Security(clients, peers, secret(), admin);
     }
 

@@ -18,10 +18,12 @@ import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The checked configuration of a member.
 ///
@@ -67,7 +69,19 @@ public record ServerConfig(
     ///
     /// @param enabled serve HTTP/1.1 beside gRPC
     /// @param corsOrigins the sites whose web pages may use it; `*` for all
-    public record Http(boolean enabled, Address listen, Set<String> corsOrigins) {}
+    /// @param additional further addresses at which it listens, with the port of `listen`
+    public record Http(
+            boolean enabled, Address listen, Set<String> corsOrigins, List<Address> additional) {
+        /// All addresses at which it listens.
+        public List<Address> addresses() {
+            return Stream.concat(Stream.of(listen), additional.stream()).toList();
+        }
+
+        /// The same, resolved. Two names of one address count once.
+        public List<InetSocketAddress> socketAddresses() {
+            return addresses().stream().map(Address::socketAddress).distinct().toList();
+        }
+    }
 
     /// Settings of the protocol.
     ///
@@ -197,7 +211,8 @@ public record ServerConfig(
     /// TLS on the client port.
     ///
     /// @param demandsCertificate refuse clients without a trusted certificate
-    public record ClientTls(TlsFiles files, boolean demandsCertificate) {}
+    /// @param commonNameIsUser the common name of a client's certificate authenticates that user
+    public record ClientTls(TlsFiles files, boolean demandsCertificate, boolean commonNameIsUser) {}
 
     /// Which clients may change the cluster. If neither is set, every client may.
     ///

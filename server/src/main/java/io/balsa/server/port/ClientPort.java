@@ -93,22 +93,23 @@ public final class ClientPort implements AutoCloseable {
             HttpHandler handler,
             ClientPortLimits limits)
             throws IOException {
-        return open(address, services, handler, limits, null);
+        return open(List.of(address), services, handler, limits, null);
     }
 
     /// Starts to listen.
     ///
-    /// @param address its port may be 0 for any free one
+    /// @param addresses all with the same port. For a single one, it may be 0 for any free one
     /// @param tls for all connections; null for none
     /// @throws IOException if the address cannot be used, for example because another process uses
     ///   it
     public static ClientPort open(
-            InetSocketAddress address,
+            List<InetSocketAddress> addresses,
             List<? extends BindableService> services,
             HttpHandler handler,
             ClientPortLimits limits,
             @Nullable NettyTls tls)
             throws IOException {
+        var address = addresses.getFirst();
         var loops = EventLoops.start(threads());
         var memory = PortMemory.of(limits.memory());
         var calls = new CallCounts();
@@ -126,6 +127,7 @@ public final class ClientPort implements AutoCloseable {
                                 CallMemory.factory(memory, limits.grpcMessageBytesMax()))
                         .addStreamTracerFactory(calls)
                         .intercept(new CallMemoryInterceptor());
+        addresses.stream().skip(1).forEach(builder::addListenAddress);
         limit(builder, limits);
         services.forEach(service -> builder.addService(CallErrorInterceptor.around(service)));
         try {

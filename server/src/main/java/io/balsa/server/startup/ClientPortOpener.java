@@ -157,7 +157,11 @@ final class ClientPortOpener {
             var port =
                     parts.keep(
                             ClientPort.open(
-                                    listen.socketAddress(), grpc, handler, limits(), tls(metrics)));
+                                    config.http().socketAddresses(),
+                                    grpc,
+                                    handler,
+                                    limits(),
+                                    tls(metrics)));
             metrics.bindCalls(port.calls());
             var _ = port.failure().thenAccept(failure::complete);
             clientAddress.set(listen.withPort(port.address().getPort()));

@@ -39,6 +39,9 @@ final class Preflight {
         var directory = preflight.openFolder(parts);
         preflight.tryPort("other members", config.node().listen(), "node.listen_addr");
         preflight.tryPort("clients", config.http().listen(), "http.listen_addr");
+        for (var address : config.http().additional()) {
+            preflight.tryPort("clients", address, "http.additional_listen_hosts");
+        }
         var metrics = config.metrics().ownPort(config.http().listen());
         if (metrics != null) {
             preflight.tryPort("metrics", metrics, "metrics.listen_addr");

@@ -74,13 +74,14 @@ public final class StartupWarnings {
     static List<String> plaintext(ServerConfig config) {
         var warnings = new ArrayList<String>();
         var security = config.security();
-        var clients = config.http().listen();
-        if (security.clients() == null && isReachable(clients)) {
+        var clients =
+                config.http().addresses().stream().filter(StartupWarnings::isReachable).findFirst();
+        if (security.clients() == null && clients.isPresent()) {
             warnings.add(
                     ("IN THE CLEAR: everybody who reaches %s can read and change all data, and"
                                     + " everybody on the way can listen. Set tls.cert_file and"
                                     + " tls.key_file, or listen at 127.0.0.1 (http.listen_addr)")
-                            .formatted(clients));
+                            .formatted(clients.get()));
         }
         var peers = config.node().listen();
         if (security.peers() == null && isReachable(peers)) {

@@ -186,7 +186,8 @@ class TlsPortTest {
         var tls = NettyTls.listening(credentials(server), demand, ClientPort.PROTOCOLS);
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var services = List.of(new EchoService());
-        return keep(ClientPort.open(any, services, handler, ClientPortLimits.defaults(), tls));
+        return keep(
+                ClientPort.open(List.of(any), services, handler, ClientPortLimits.defaults(), tls));
     }
 
     private String get(ClientPort port, TlsFiles files, HttpClient.Version version)

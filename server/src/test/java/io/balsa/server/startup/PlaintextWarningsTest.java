@@ -37,6 +37,14 @@ class PlaintextWarningsTest {
     }
 
     @Test
+    void warnsOfAnAdditionalHost() throws Exception {
+        assertThat(warnings(Map.of("http.additional_listen_hosts", "[::1], 10.0.0.1")))
+                .singleElement()
+                .asString()
+                .contains("10.0.0.1:2379");
+    }
+
+    @Test
     void warnsOfEachPortThatOthersReachInTheClear() throws Exception {
         assertThat(warnings(EVERYWHERE))
                 .satisfiesExactly(

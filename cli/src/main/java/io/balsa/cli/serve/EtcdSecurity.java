@@ -1,0 +1,187 @@
+package io.balsa.cli.serve;
+
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.server.Address;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Translates the flags of etcd that protect something. Each is honoured or refused, never ignored.
+///
+/// In etcd the scheme of a URL enables TLS, and in Balsa a certificate does. So the two must agree.
+final class EtcdSecurity {
+    private static final String NO_CRL =
+            "revocation lists are not checked. Replace the authority to revoke a certificate";
+
+    private static final String NO_NAMES =
+            "every certificate of a trusted authority is accepted. Use an authority that signs"
+                    + " only those that may connect";
+
+    private static final String VERSIONS = "TLS 1.2 and 1.3 are always both accepted";
+
+    /// A flag for which Balsa has no setting.
+    ///
+    /// @param isMet does Balsa protect at least as much as this value demands?
+    private record Fixed(String flag, Predicate<String> isMet, String reason) {
+        static Fixed unsupported(String flag, String reason) {
+            return new Fixed(flag, _ -> false, reason);
+        }
+    }
+
+    private static final List<Fixed> FIXED =
+            List.of(
+                    Fixed.unsupported("client-crl-file", NO_CRL),
+                    Fixed.unsupported("peer-crl-file", NO_CRL),
+                    Fixed.unsupported("client-cert-allowed-hostname", NO_NAMES),
+                    Fixed.unsupported("peer-cert-allowed-cn", NO_NAMES),
+                    Fixed.unsupported("peer-cert-allowed-hostname", NO_NAMES),
+                    // Their names in the configuration file.
+                    Fixed.unsupported("allowed-cn", NO_NAMES),
+                    Fixed.unsupported("allowed-hostname", NO_NAMES),
+                    Fixed.unsupported("peer-allowed-cn", NO_NAMES),
+                    Fixed.unsupported("peer-allowed-hostname", NO_NAMES),
+                    Fixed.unsupported(
+                            "cipher-suites",
+                            "the cipher suites are fixed: AES-GCM and ChaCha20-Poly1305, with"
+                                    + " forward secrecy"),
+                    new Fixed("tls-min-version", "TLS1.2"::equals, VERSIONS),
+                    new Fixed("tls-max-version", "TLS1.3"::equals, VERSIONS),
+                    new Fixed(
+                            "auth-token",
+                            "simple"::equals,
+                            "tokens are signed with a key that the cluster creates"),
+                    new Fixed(
+                            "auth-token-ttl",
+                            ttl -> ttl.matches("\\d{1,18}") && Long.parseLong(ttl) >= 300,
+                            "tokens expire after 300 seconds"),
+                    new Fixed(
+                            "bcrypt-cost",
+                            cost -> cost.matches("\\d|10"),
+                            "passwords are hashed with Argon2id at a fixed cost"),
+                    new Fixed("proxy", "off"::equals, "this would be a member, not a proxy"));
+
+    private final EtcdFlags flags;
+    private final Map<String, String> settings;
+    private final List<String> notes;
+
+    /// Takes its flags out of `flags`, and adds to `settings` and `notes`.
+    EtcdSecurity(EtcdFlags flags, Map<String, String> settings, List<String> notes) {
+        this.flags = flags;
+        this.settings = settings;
+        this.notes = notes;
+    }
+
+    /// The flags that do not belong to a port's certificates.
+    void restrictions() {
+        for (var fixed : FIXED) {
+            var value = flags.take(fixed.flag, "");
+            if (value.isEmpty()) {
+                continue;
+            }
+            if (!fixed.isMet.test(value)) {
+                throw CommandLineFailure.usage(
+                        "--%s: not supported as given: %s".formatted(fixed.flag, fixed.reason));
+            }
+            notes.add("--%s changes nothing: %s".formatted(fixed.flag, fixed.reason));
+        }
+        copy("cors", "http.cors_origins");
+        if (!flags.takeSwitch("enable-grpc-gateway", true)) {
+            settings.put("http.enabled", "false");
+            notes.add(
+                    "--enable-grpc-gateway=false: the client port serves only gRPC. Use"
+                            + " --listen-metrics-urls for /health and /metrics");
+        }
+    }
+
+    /// TLS on the client port.
+    ///
+    /// @param folder the data directory
+    void clients(EtcdUrls urls, Path folder) {
+        var hasCertificate = copy("cert-file", "tls.cert_file");
+        var hasKey = copy("key-file", "tls.key_file");
+        var hasAuthorities = copy("trusted-ca-file", "tls.trusted_ca_file");
+        var authenticates = flags.takeSwitch("client-cert-auth", false);
+        var isAutomatic = flags.takeSwitch("auto-tls", false);
+        if (!urls.isTls()) {
+            if (hasCertificate || hasKey || hasAuthorities || authenticates || isAutomatic) {
+                throw plaintextWithTlsFlags(urls, "");
+            }
+            return;
+        }
+        if (!hasCertificate && (hasKey || !isAutomatic)) {
+            throw tlsWithoutCertificate(urls, "--cert-file and --key-file, or --auto-tls");
+        }
+        // As in etcd, authorities alone require a certificate, but do not make its name a user.
+        if (hasAuthorities || authenticates) {
+            settings.put("tls.client_cert_auth", "true");
+            settings.put("tls.common_name_is_user", String.valueOf(authenticates));
+        }
+        if (!hasCertificate) {
+            createCertificate(urls, folder);
+        } else if (isAutomatic) {
+            notes.add("--auto-tls has no effect, because there is --cert-file");
+        }
+    }
+
+    /// TLS between members. It is always mutual, which is what `--peer-client-cert-auth` demands.
+    ///
+    /// @param advertised the URLs at which members connect to each other
+    void peers(EtcdUrls urls, List<EtcdUrls> advertised) {
+        if (flags.takeSwitch("peer-auto-tls", false)) {
+            throw CommandLineFailure.usage(
+                    "--peer-auto-tls: not supported: members always verify each other. Use"
+                            + " --peer-cert-file, --peer-key-file and --peer-trusted-ca-file");
+        }
+        var hasCertificate = copy("peer-cert-file", "peer_tls.cert_file");
+        var hasKey = copy("peer-key-file", "peer_tls.key_file");
+        var hasAuthorities = copy("peer-trusted-ca-file", "peer_tls.trusted_ca_file");
+        var authenticates = flags.takeSwitch("peer-client-cert-auth", false);
+        if (!urls.isTls() && (hasCertificate || hasKey || hasAuthorities || authenticates)) {
+            throw plaintextWithTlsFlags(urls, "peer-");
+        }
+        for (var each : Stream.concat(Stream.of(urls), advertised.stream()).toList()) {
+            if (each.isTls() && !hasCertificate) {
+                throw tlsWithoutCertificate(
+                        each, "--peer-cert-file, --peer-key-file and --peer-trusted-ca-file");
+            }
+        }
+    }
+
+    private static CommandLineFailure plaintextWithTlsFlags(EtcdUrls urls, String prefix) {
+        return CommandLineFailure.usage(
+                ("--%s is http://, which would be plaintext and check no certificate. Use"
+                                + " https://, or remove the TLS flags such as --%scert-file")
+                        .formatted(urls.flag(), prefix));
+    }
+
+    private static CommandLineFailure tlsWithoutCertificate(EtcdUrls urls, String needed) {
+        return CommandLineFailure.usage(
+                "--%s has https://, which needs %s".formatted(urls.flag(), needed));
+    }
+
+    /// Returns whether the flag has a value.
+    private boolean copy(String flag, String key) {
+        var value = flags.take(flag, "");
+        if (!value.isEmpty()) {
+            settings.put(key, value);
+        }
+        return !value.isEmpty();
+    }
+
+    private void createCertificate(EtcdUrls urls, Path folder) {
+        var listening = urls.addresses().stream().filter(each -> !each.isWildcard());
+        var hosts =
+                Stream.concat(Stream.of("localhost", "127.0.0.1"), listening.map(Address::host))
+                        .distinct()
+                        .toList();
+        // Beside the data, because that directory belongs to the member alone.
+        var files = folder.resolveSibling(folder.getFileName() + "-tls");
+        var own = SelfSignedCertificate.in(files, hosts);
+        settings.put("tls.cert_file", own.certificate().toString());
+        settings.put("tls.key_file", own.key().toString());
+        notes.add("--auto-tls: clients that check certificates must trust " + own.certificate());
+    }
+}

@@ -1,0 +1,130 @@
+package io.balsa.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+class EtcdSecurityTest {
+    private static final String TLS = "--listen-client-urls=https://a:1 --cert-file=c --key-file=k";
+
+    @TempDir private Path folder;
+
+    private static Map<String, String> settings(String arguments) {
+        return EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of())).values();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --client-cert-auth=false"})
+    void authoritiesAloneRequireACertificateButMakeNobodyAUser(String more) {
+        assertThat(settings(TLS + " --trusted-ca-file=ca" + more))
+                .containsEntry("tls.client_cert_auth", "true")
+                .containsEntry("tls.common_name_is_user", "false");
+    }
+
+    @Test
+    void theCommonNameIsAUserWithClientCertAuth() {
+        assertThat(settings(TLS + " --trusted-ca-file=ca --client-cert-auth=1"))
+                .containsEntry("tls.client_cert_auth", "true")
+                .containsEntry("tls.common_name_is_user", "true");
+    }
+
+    @Test
+    void anUnknownSwitchDoesNotSwallowTheNextFlag() {
+        assertThat(settings(TLS + " --experimental-initial-corrupt-check --trusted-ca-file=ca"))
+                .containsEntry("tls.client_cert_auth", "true");
+    }
+
+    @Test
+    void neverListensAtMoreAddressesThanWereGiven() {
+        assertThat(settings("--listen-client-urls=http://127.0.0.1:1,http://[::1]:1"))
+                .containsEntry("http.listen_addr", "127.0.0.1:1")
+                .containsEntry("http.additional_listen_hosts", "[::1]");
+        assertThat(settings("--listen-peer-urls=http://127.0.0.1:1,http://[::1]:1"))
+                .containsEntry("node.listen_addr", "127.0.0.1:1");
+        assertThat(settings("--listen-peer-urls=http://127.0.0.1:1,http://10.0.0.1:1"))
+                .containsEntry("node.listen_addr", "10.0.0.1:1");
+    }
+
+    @Test
+    void honoursWhatItHasASettingForAndAcceptsWhatHoldsAnyway() {
+        var met =
+                " --tls-min-version=TLS1.2 --cipher-suites= --auth-token=simple --bcrypt-cost=10"
+                        + " --auth-token-ttl=300 --peer-auto-tls=false";
+        assertThat(settings("--cors=https://a --enable-grpc-gateway=false" + met))
+                .containsEntry("http.cors_origins", "https://a")
+                .containsEntry("http.enabled", "false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--listen-client-urls=https://a:1 | needs --cert-file",
+                "--listen-peer-urls=https://a:1 | needs --peer-cert-file",
+                "--initial-cluster=default=http://a:1,b=https://b:1 | needs --peer-cert-file",
+                "--initial-advertise-peer-urls=https://a:1 | needs --peer-cert-file",
+                "--listen-metrics-urls=https://a:1 | has no TLS",
+                "--listen-client-urls=https://a:1,http://b:1 | mixes",
+                "--listen-peer-urls=http://a:1,https://b:1 | mixes",
+                "--listen-peer-urls=http://a:1,http://b:1 | one address",
+                "--cert-file=c --key-file=k | would be plaintext",
+                "--trusted-ca-file=ca | would be plaintext",
+                "--client-cert-auth | would be plaintext",
+                "--auto-tls | would be plaintext",
+                "--peer-cert-file=c | would be plaintext",
+                "--peer-client-cert-auth | would be plaintext",
+                "--client-cert-auth=yes | true or false",
+                "--log-level --client-cert-auth | needs a value",
+            })
+    void refusesUrlsAndCertificatesThatDisagree(String arguments, String message) {
+        assertThatThrownBy(() -> settings(arguments)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--client-crl-file=f",
+                "--peer-crl-file=f",
+                "--client-cert-allowed-hostname=h",
+                "--peer-cert-allowed-cn=n",
+                "--peer-cert-allowed-hostname=h",
+                "--cipher-suites=TLS_AES_256_GCM_SHA384",
+                "--tls-min-version=TLS1.3",
+                "--tls-max-version=TLS1.2",
+                "--auth-token=jwt,priv-key=k",
+                "--auth-token-ttl=299",
+                "--bcrypt-cost=11",
+                "--proxy=readonly",
+                "--listen-client-http-urls=http://a:1",
+                "--peer-client-cert-file=c",
+            })
+    void refusesARestrictionThatItCannotEnforce(String flag) {
+        assertThatThrownBy(() -> settings(flag))
+                .hasMessageContaining(flag.replaceFirst("=.*", ": not supported"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cipher-suites: [TLS_AES_256_GCM_SHA384]",
+                "peer-transport-security: {allowed-cn: [a, b]}",
+                "client-transport-security: {allowed-hostname: [a]}",
+            })
+    void refusesTheSameAsAListInTheFile(String yaml) throws IOException {
+        var file = Files.writeString(folder.resolve("etcd.yml"), yaml);
+
+        assertThatThrownBy(() -> settings("--config-file=" + file))
+                .hasMessageContaining("not supported");
+    }
+}
