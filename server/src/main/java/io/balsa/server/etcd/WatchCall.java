@@ -73,7 +73,8 @@ final class WatchCall implements WatchClient {
             CompletableFuture<?> upToDate) {
         var client = new WatchCall(call, responses, hub);
         var address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        var stream = hub.open(client, address == null ? client : address, objections);
+        var connection = address == null ? client : address;
+        var stream = hub.open(client, connection, connection, objections);
         client.stream = stream;
         call.sendHeaders(new Metadata());
         var _ =

@@ -29,7 +29,7 @@ final class DeletionWatch implements WatchClient {
 
     /// @param revision the first at which a deletion counts
     void start(WatchHub hub, List<Bytes> keys, long revision) {
-        var opened = hub.open(this, this);
+        var opened = hub.open(this, this, this, _ -> null);
         stream = opened;
         for (var key : keys) {
             opened.create(

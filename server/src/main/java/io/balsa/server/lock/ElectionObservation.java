@@ -55,7 +55,7 @@ public final class ElectionObservation implements WatchClient {
     }
 
     public void start() {
-        stream = elections.watches().open(this, this, elections.watchObjections());
+        stream = elections.watches().open(this, this, this, elections.watchObjections());
         read();
     }
 

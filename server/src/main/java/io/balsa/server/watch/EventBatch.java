@@ -47,6 +47,18 @@ public final class EventBatch {
         return form(previous).revisionBytesMax;
     }
 
+    /// Encodes the next event, so that [#encoded] need not encode all at once.
+    ///
+    /// @param previous with what the keys were before
+    /// @return whether some are left
+    boolean encodeNext(boolean previous) {
+        var form = form(previous);
+        if (form.encodedEvents < events.size()) {
+            events.get(form.encodedEvents++).encoded(previous);
+        }
+        return form.encodedEvents < events.size();
+    }
+
     /// The events as clients get them, one after the other. Nobody may change these bytes.
     ///
     /// @param previous with what the keys were before
@@ -70,6 +82,7 @@ public final class EventBatch {
     /// The events with what the keys were before, or without.
     private final class Form {
         final long revisionBytesMax;
+        int encodedEvents;
         private final boolean previous;
         private @Nullable List<byte[]> encoded;
 

@@ -1,52 +1,61 @@
 package io.balsa.server.watch;
 
+import static io.balsa.server.watch.Jobs.once;
+
+import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.CompactedRevisionException;
 import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
 import io.balsa.server.watch.WatchEvent.EventEncoder;
 import io.balsa.server.watch.Watcher.State;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-/// Reads changes from the log, and sends them to the watches of their keys.
+/// Reads changes from the log, and sends them to the watches of one owner.
 ///
 /// Most watches are up to date, and read the end of the log together. Watches that begin in the
-/// past or had a slow client catch up in groups. Each group reads the log by itself, in small
-/// steps, so it does not delay the others. A paused watch keeps only its next revision, and no
+/// past or had a slow client catch up in groups. Each group reads the log by itself, a little in
+/// each round, so it does not delay the others. A paused watch keeps only its next revision, and no
 /// events.
 ///
-/// Confined to one thread.
+/// Whatever touches many watches is one of the owner's [Jobs]. Confined to one thread.
 final class EventDispatcher {
-    /// About how many changes one step reads. A revision is never split.
-    static final int STEP_CHANGES = 1_000;
-
-    /// About how many bytes one step sends to all watches of a group. A client that is ready has
-    /// room for as much, so the watches of its stream stay together, and can share what is read and
-    /// encoded.
-    private static final long STEP_BYTES = 768 << 10;
+    /// About how many changes a group reads in one round. A revision is never split.
+    private static final int ROUND_CHANGES = 1_000;
 
     /// The most groups that catch up at the same time. Further watches that are far behind wait.
     private static final int GROUPS_MAX = 8;
 
-    /// The most watches in a group, so that they can join the others without a noticeable pause.
+    /// The most waiting watches that one round looks at.
     private static final int GROUP_WATCHERS_MAX = 10_000;
+
+    /// The keys of [#span] are cut to this length, so that they are cheap to compare.
+    private static final int SPAN_KEY_BYTES_MAX = 128;
 
     private final KeyChangeLog log;
     private final EventEncoder encoder;
     private final long responseBytesMax;
+    private final Jobs jobs;
     private final WatcherGroup upToDate;
-    private final List<WatcherGroup> behind = new ArrayList<>();
+    private final Queue<WatcherGroup> behind = new ArrayDeque<>();
     private final Queue<Watcher> waiting = new ArrayDeque<>();
-    private long eventsShown;
+    private KeyRange span = KeyRange.ALL;
+
+    // What is left to do in this round.
+    private int watchersLeft;
+    private int groupsLeft;
 
     /// @param responseBytesMax a watch that would have to show more of one revision ends
-    EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax) {
+    EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax, Jobs jobs) {
         this.log = log;
         this.encoder = encoder;
         this.responseBytesMax = responseBytesMax;
-        this.upToDate = new WatcherGroup(log.lastRevision() + 1, encoder);
+        this.jobs = jobs;
+        this.upToDate = new WatcherGroup(log.lastRevision() + 1);
     }
 
     /// Adds a watch that is up to date.
@@ -54,13 +63,47 @@ final class EventDispatcher {
     /// @return false if it is not up to date: then call [#catchUp]
     boolean add(Watcher watcher) {
         if (upToDate.isEmpty()) {
-            skip();
+            skipTo(log.lastRevision() + 1);
         }
         if (watcher.next < upToDate.next) {
             return false;
         }
-        upToDate.add(watcher);
+        addUpToDate(watcher);
         return true;
+    }
+
+    private void addUpToDate(Watcher watcher) {
+        var keys = widened(watcher.options().keys());
+        span = upToDate.isEmpty() ? keys : union(span, keys);
+        upToDate.add(watcher);
+    }
+
+    /// A range with short keys that contains `keys`.
+    private static KeyRange widened(KeyRange keys) {
+        var first = shortened(keys.key());
+        if (keys.isUnbounded()) {
+            return KeyRange.from(first);
+        }
+        var last = keys.isSingle() ? first : shortened(keys.end());
+        return new KeyRange(first, KeyRange.prefix(last).end());
+    }
+
+    private static Bytes shortened(Bytes key) {
+        return key.size() <= SPAN_KEY_BYTES_MAX
+                ? key
+                : Bytes.copyOf(key.buffer().slice(0, SPAN_KEY_BYTES_MAX));
+    }
+
+    private static KeyRange union(KeyRange one, KeyRange other) {
+        var first = one.key().compareTo(other.key()) <= 0 ? one : other;
+        var last = RangeTree.compareEnds(one, other) >= 0 ? one : other;
+        return new KeyRange(first.key(), last.end());
+    }
+
+    /// A range that contains the keys of all watches that are up to date, or null if there are
+    /// none.
+    @Nullable KeyRange span() {
+        return upToDate.isEmpty() ? null : span;
     }
 
     /// Sends a watch what it has missed. Then it is up to date.
@@ -79,115 +122,115 @@ final class EventDispatcher {
         return upToDate.next - 1;
     }
 
-    /// The number of events sent so far.
-    long eventsShown() {
-        return eventsShown;
-    }
-
     /// Has every watch that is not paused reached the end of the log?
     boolean isDone() {
         return behind.isEmpty() && waiting.isEmpty() && (upToDate.isEmpty() || isAtEnd());
-    }
-
-    /// Is no watch up to date? Then new changes need not wake the thread.
-    boolean isIdle() {
-        return upToDate.isEmpty();
     }
 
     private boolean isAtEnd() {
         return upToDate.next > log.lastRevision();
     }
 
-    /// Lets every group read the next changes.
-    void step() {
+    /// Skips the changes before `revision`, which concern no watch that is up to date.
+    void skipTo(long revision) {
+        upToDate.next = Math.max(upToDate.next, revision);
+    }
+
+    /// Starts the jobs that let every group read its next changes.
+    void startRound() {
+        if (!waiting.isEmpty() || !behind.isEmpty()) {
+            jobs.start(
+                    once(this::regroup),
+                    once(() -> groupsLeft = behind.size()),
+                    this::advanceNextGroup);
+        }
         if (upToDate.isEmpty()) {
-            skip();
+            skipTo(log.lastRevision() + 1);
         } else {
-            step(upToDate, Long.MAX_VALUE);
+            read(upToDate, Long.MAX_VALUE);
         }
-        regroup();
-        for (var groups = behind.iterator(); groups.hasNext(); ) {
-            var group = groups.next();
-            step(group, upToDate.next);
-            if (group.isEmpty() || group.next >= upToDate.next) {
-                groups.remove();
-                group.watchers().forEach(watcher -> join(group, watcher));
-            }
-        }
-    }
-
-    /// Skips changes that no watch waited for.
-    private void skip() {
-        upToDate.next = Math.max(upToDate.next, log.lastRevision() + 1);
-    }
-
-    private void join(WatcherGroup group, Watcher watcher) {
-        group.remove(watcher);
-        upToDate.add(watcher);
-        watcher.stream.onUpToDate(watcher);
     }
 
     /// Forms groups of the waiting watches: one of those that are close to the end of the log, and
     /// one of the others, so that the first need not wait for the second.
     private void regroup() {
-        if (waiting.isEmpty()) {
-            return;
+        var near = new WatcherGroup(upToDate.next);
+        var far = new WatcherGroup(upToDate.next);
+        watchersLeft = Math.min(waiting.size(), GROUP_WATCHERS_MAX);
+        jobs.start(
+                () -> assignNext(near, far),
+                once(() -> List.of(near, far).forEach(this::keepUnlessEmpty)));
+    }
+
+    private boolean assignNext(WatcherGroup near, WatcherGroup far) {
+        if (watchersLeft-- == 0) {
+            return false;
         }
-        var near = new WatcherGroup(upToDate.next, encoder);
-        var far = new WatcherGroup(upToDate.next, encoder);
-        var isFull = behind.size() >= GROUPS_MAX;
-        for (var i = Math.min(waiting.size(), GROUP_WATCHERS_MAX); i > 0; i--) {
-            var watcher = waiting.remove();
-            if (watcher.state != State.ENDED) {
-                var isNear = watcher.next >= upToDate.next - STEP_CHANGES;
-                if (isNear || !isFull) {
-                    var group = isNear ? near : far;
-                    group.next = Math.min(group.next, watcher.next);
-                    group.add(watcher);
-                } else {
-                    waiting.add(watcher);
-                }
+        var watcher = waiting.remove();
+        if (watcher.state != State.ENDED) {
+            var isNear = watcher.next >= upToDate.next - ROUND_CHANGES;
+            if (isNear || behind.size() < GROUPS_MAX) {
+                var group = isNear ? near : far;
+                group.next = Math.min(group.next, watcher.next);
+                group.add(watcher);
+            } else {
+                waiting.add(watcher);
             }
         }
-        for (var group : List.of(near, far)) {
-            if (!group.isEmpty()) {
-                behind.add(group);
-            }
+        return true;
+    }
+
+    private void keepUnlessEmpty(WatcherGroup group) {
+        if (!group.isEmpty()) {
+            behind.add(group);
         }
     }
 
-    /// Lets one group read the next changes.
+    private boolean advanceNextGroup() {
+        if (groupsLeft-- == 0) {
+            return false;
+        }
+        var group = behind.remove();
+        jobs.start(
+                once(() -> read(group, upToDate.next)),
+                () -> group.next >= upToDate.next && joinNext(group),
+                once(() -> keepUnlessEmpty(group)));
+        return true;
+    }
+
+    private boolean joinNext(WatcherGroup group) {
+        var watcher = group.poll();
+        if (watcher != null) {
+            addUpToDate(watcher);
+            watcher.stream.onUpToDate(watcher);
+        }
+        return watcher != null;
+    }
+
+    /// Starts to send a group its next changes.
     ///
     /// @param end the revision before which the group stops
-    private void step(WatcherGroup group, long end) {
+    private void read(WatcherGroup group, long end) {
         try {
-            var next = group.next;
-            var bytes = 0L;
             var last = log.lastRevision();
-            var all = log.since(next, STEP_CHANGES);
-            if (all.isEmpty()) { // The first revision has no changes.
-                next = Math.max(next, Math.min(end, last + 1));
+            var revisions = log.since(group.next, ROUND_CHANGES);
+            if (!revisions.isEmpty() && revisions.getLast().revision() >= end) {
+                revisions = revisions.stream().takeWhile(each -> each.revision() < end).toList();
             }
-            for (var changes : all) {
-                if (changes.revision() >= end || bytes >= STEP_BYTES) {
-                    break;
-                }
-                bytes += group.add(changes);
-                next = changes.revision() + 1;
+            if (revisions.isEmpty()) { // The first revision has no changes.
+                group.next = Math.max(group.next, Math.min(end, last + 1));
+            } else {
+                new EventDelivery(group, revisions, encoder, this::offer, jobs).start();
             }
-            var reached = next - 1;
-            for (var watchers : group.concerned()) {
-                var events = watchers.takeEvents();
-                watchers.forEach(watcher -> show(watcher, events, reached));
-            }
-            group.next = next;
         } catch (CompactedRevisionException compacted) {
-            end(group, compacted.compactedRevision());
+            var revision = compacted.compactedRevision();
+            jobs.start(() -> dissolveNext(group, revision), once(() -> group.next = revision));
         }
     }
 
-    /// Sends events, or pauses the watch if its client is not ready. It reads them again later.
-    private void show(Watcher watcher, EventBatch all, long revision) {
+    /// Starts to send events, or pauses the watch if its client is not ready. It reads them again
+    /// later.
+    private void offer(Watcher watcher, EventBatch all, long revision) {
         var options = watcher.options();
         var events = all.select(watcher.next, options.filter());
         if (events == null) {
@@ -196,26 +239,34 @@ final class EventDispatcher {
         var stream = watcher.stream;
         var bytes = events.revisionBytesMax(options.previous());
         if (bytes > responseBytesMax) {
-            stream.endAsTooLarge(watcher, bytes);
-        } else if (!stream.isPermitted(watcher)) {
-            // It has ended.
-        } else if (stream.client().isReady()) {
-            stream.client().onEvents(watcher, events, revision);
-            watcher.isQuiet = false;
-            eventsShown += events.events().size();
-        } else {
+            if (stream.isPermitted(watcher)) {
+                stream.endAsTooLarge(watcher, bytes);
+            }
+        } else if (!stream.client().isReady()) {
             remove(watcher);
             stream.enter(watcher, State.PAUSED);
+        } else if (events.encodeNext(options.previous())) {
+            jobs.start(
+                    () -> events.encodeNext(options.previous()),
+                    once(() -> stream.send(watcher, events, revision)));
+        } else {
+            stream.send(watcher, events, revision);
         }
     }
 
-    /// Ends the watches whose next changes are compacted.
-    private void end(WatcherGroup group, long compactedRevision) {
-        for (var watcher : group.watchers()) {
-            if (Math.max(watcher.next, group.next) < compactedRevision) {
-                watcher.stream.endAsCompacted(watcher, compactedRevision);
-            }
+    /// Takes a watch out of a group whose next changes are compacted. It ends, unless it begins
+    /// after them.
+    private boolean dissolveNext(WatcherGroup group, long compactedRevision) {
+        var watcher = group.poll();
+        if (watcher == null) {
+            return false;
         }
-        group.next = compactedRevision;
+        if (watcher.next < compactedRevision) {
+            watcher.stream.endAsCompacted(watcher, compactedRevision);
+        } else {
+            watcher.stream.enter(watcher, State.CATCHING_UP);
+            catchUp(watcher);
+        }
+        return true;
     }
 }

@@ -6,96 +6,103 @@ import io.balsa.kv.store.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/// An index of watches of ranges. It finds the ranges that contain a key in logarithmic time.
+/// A map from ranges to values. It finds a range that contains a key in logarithmic time.
 ///
 /// It is a treap, sorted by the first key of a range, then by its end. Each node stores the largest
 /// end below it.
-final class RangeTree {
+final class RangeTree<V> {
     private final SplittableRandom random = new SplittableRandom();
-    private @Nullable Node root;
+    private @Nullable Node<V> root;
 
-    private static final class Node {
+    record Entry<V>(KeyRange keys, V value) {}
+
+    private static final class Node<V> {
         final KeyRange keys;
+        final V value;
         final int priority;
-        final WatcherList watchers = new WatcherList();
-        @Nullable Node left;
-        @Nullable Node right;
+        @Nullable Node<V> left;
+        @Nullable Node<V> right;
 
         /// The range with the largest end, of this node and all below it.
         KeyRange farthest;
 
-        Node(KeyRange keys, int priority) {
+        Node(KeyRange keys, V value, int priority) {
             this.keys = keys;
+            this.value = value;
             this.priority = priority;
             this.farthest = keys;
         }
 
         /// Computes [#farthest] again after the nodes below have changed.
-        Node update() {
+        Node<V> update() {
             farthest = keys;
-            for (var below : new Node[] {left, right}) {
-                if (below != null && compareEnds(below.farthest, farthest) > 0) {
-                    farthest = below.farthest;
-                }
-            }
+            include(left);
+            include(right);
             return this;
         }
+
+        private void include(@Nullable Node<V> below) {
+            if (below != null && compareEnds(below.farthest, farthest) > 0) {
+                farthest = below.farthest;
+            }
+        }
     }
 
-    void add(Watcher watcher) {
-        var keys = watcher.options().keys();
-        var node = find(keys);
+    V computeIfAbsent(KeyRange keys, Supplier<V> value) {
+        var node = node(keys);
         if (node == null) {
-            node = new Node(keys, random.nextInt());
+            node = new Node<>(keys, value.get(), random.nextInt());
             root = insert(root, node);
         }
-        node.watchers.add(watcher);
+        return node.value;
     }
 
-    void remove(Watcher watcher) {
-        var keys = watcher.options().keys();
-        var node = find(keys);
-        if (node != null) {
-            node.watchers.remove(watcher);
-            if (node.watchers.isEmpty()) {
-                root = delete(root, keys);
-            }
+    /// Removes a range if `condition`, which may change its value, says so.
+    void removeIf(KeyRange keys, Predicate<V> condition) {
+        var node = node(keys);
+        if (node != null && condition.test(node.value)) {
+            root = delete(root, keys);
         }
     }
 
-    /// Calls `action` for each range that contains `key`, with its watches.
-    void forEach(Bytes key, Consumer<WatcherList> action) {
-        forEach(root, key, action);
+    /// The value of any range, or null if there is none.
+    @Nullable V any() {
+        return root == null ? null : root.value;
     }
 
-    private static void forEach(@Nullable Node top, Bytes key, Consumer<WatcherList> action) {
-        var node = top;
-        while (node != null && endsBehind(node.farthest, key)) {
-            forEach(node.left, key, action);
-            if (node.keys.key().compareTo(key) > 0) {
-                return;
+    /// The first range that contains `key`, or null.
+    ///
+    /// @param after skip this range and all that are sorted before it
+    @Nullable Entry<V> next(Bytes key, @Nullable KeyRange after) {
+        var node = find(root, key, after, _ -> true);
+        return node == null ? null : new Entry<>(node.keys, node.value);
+    }
+
+    /// Visits the ranges that contain `key` in order, until `isLast` is true for a value.
+    void visit(Bytes key, Predicate<V> isLast) {
+        find(root, key, null, isLast);
+    }
+
+    private static <V> @Nullable Node<V> find(
+            @Nullable Node<V> top, Bytes key, @Nullable KeyRange after, Predicate<V> condition) {
+        for (var node = top; node != null && endsBehind(node.farthest, key); node = node.right) {
+            if (after == null || compare(node.keys, after) > 0) {
+                var found = find(node.left, key, after, condition);
+                if (found != null || node.keys.key().compareTo(key) > 0) {
+                    return found;
+                }
+                if (endsBehind(node.keys, key) && condition.test(node.value)) {
+                    return node;
+                }
             }
-            if (endsBehind(node.keys, key)) {
-                action.accept(node.watchers);
-            }
-            node = node.right;
         }
+        return null;
     }
 
-    void forEach(Consumer<Watcher> action) {
-        forEach(root, action);
-    }
-
-    private static void forEach(@Nullable Node top, Consumer<Watcher> action) {
-        for (var node = top; node != null; node = node.right) {
-            forEach(node.left, action);
-            node.watchers.forEach(action);
-        }
-    }
-
-    private @Nullable Node find(KeyRange keys) {
+    private @Nullable Node<V> node(KeyRange keys) {
         var node = root;
         while (node != null) {
             var order = compare(keys, node.keys);
@@ -107,7 +114,7 @@ final class RangeTree {
         return null;
     }
 
-    private static Node insert(@Nullable Node top, Node node) {
+    private static <V> Node<V> insert(@Nullable Node<V> top, Node<V> node) {
         if (top == null) {
             return node;
         }
@@ -124,7 +131,7 @@ final class RangeTree {
     }
 
     /// Divides the tree `top` into the subtrees of `node`.
-    private static void split(@Nullable Node top, Node node) {
+    private static <V> void split(@Nullable Node<V> top, Node<V> node) {
         if (top == null) {
             node.left = null;
             node.right = null;
@@ -139,7 +146,7 @@ final class RangeTree {
         }
     }
 
-    private static @Nullable Node delete(@Nullable Node top, KeyRange keys) {
+    private static <V> @Nullable Node<V> delete(@Nullable Node<V> top, KeyRange keys) {
         if (top == null) {
             return null;
         }
@@ -155,7 +162,7 @@ final class RangeTree {
         return top.update();
     }
 
-    private static @Nullable Node merge(@Nullable Node left, @Nullable Node right) {
+    private static <V> @Nullable Node<V> merge(@Nullable Node<V> left, @Nullable Node<V> right) {
         if (left == null || right == null) {
             return left == null ? right : left;
         }
@@ -172,7 +179,7 @@ final class RangeTree {
         return order != 0 ? order : compareEnds(one, other);
     }
 
-    private static int compareEnds(KeyRange one, KeyRange other) {
+    static int compareEnds(KeyRange one, KeyRange other) {
         if (one.isUnbounded() || other.isUnbounded()) {
             return Boolean.compare(one.isUnbounded(), other.isUnbounded());
         }

@@ -1,5 +1,6 @@
 package io.balsa.server.watch;
 
+import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyChange;
 
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,14 @@ public final class WatchEvent {
     private static final long BYTES = 50;
 
     private final KeyChange change;
+    private final int position;
     private final EventEncoder encoder;
 
     private byte @Nullable [] plain;
     private byte @Nullable [] withPrevious;
 
-    WatchEvent(KeyChange change, EventEncoder encoder) {
+    WatchEvent(KeyChange change, int position, EventEncoder encoder) {
+        this.position = position;
         this.change = change;
         this.encoder = encoder;
     }
@@ -31,6 +34,15 @@ public final class WatchEvent {
 
     public KeyChange change() {
         return change;
+    }
+
+    Bytes key() {
+        return change.key();
+    }
+
+    /// Orders the events of a [EventDelivery] as they are in the log.
+    int position() {
+        return position;
     }
 
     long revision() {

@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Limits of watches.
 ///
-/// @param heapBytesMax memory for all watches; each needs about 300 bytes and its keys
+/// @param heapBytesMax memory for all watches; each needs about 300 bytes and its keys. One owner
+///   gets at most half
 /// @param connectionWatchesMax watches on one connection
 /// @param responseBytesMax what a watch shows at once, about: one that would have to show more of
 ///   one revision ends

@@ -1,16 +1,19 @@
 package io.balsa.server.watch;
 
+import static io.balsa.server.watch.Jobs.once;
+
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.Problem;
+import io.balsa.server.watch.Jobs.Job;
 import io.balsa.server.watch.Watcher.State;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The watches on one stream of a client. Public methods may be called from any thread. The hub's
@@ -24,12 +27,16 @@ public final class WatchStream {
     private static final int CATCHING_UP_MAX = 256;
 
     private final WatchHub hub;
+    private final WatchOwner owner;
     private final WatchClient client;
     private final Object connection;
     private final Function<KeyRange, @Nullable Problem> objections;
 
+    /// Has the client called [#close]?
+    private volatile boolean isAbandoned;
+
     // Only the hub's thread uses the fields below.
-    private final Map<Long, Watcher> watchers = new HashMap<>();
+    private final NavigableMap<Long, Watcher> watchers = new TreeMap<>();
 
     private final SequencedSet<Watcher> paused = new LinkedHashSet<>();
 
@@ -38,16 +45,19 @@ public final class WatchStream {
     private int withProgress;
     private long nextId;
     private boolean isClosed;
+    private boolean isReportQueued;
 
     /// The client asked to be told when all watches have reached this revision; 0 if it did not.
     private long wantedRevision;
 
     WatchStream(
             WatchHub hub,
+            WatchOwner owner,
             WatchClient client,
             Object connection,
             Function<KeyRange, @Nullable Problem> objections) {
         this.hub = hub;
+        this.owner = owner;
         this.client = client;
         this.connection = connection;
         this.objections = objections;
@@ -57,7 +67,14 @@ public final class WatchStream {
     ///
     /// @param wantedId the id of the watch; 0 for any free id
     public void create(WatchOptions options, long wantedId) {
-        request(() -> begin(options, wantedId));
+        request(() ->
+                owner.jobs.start(
+                        () -> wantedId == 0 && skipUsedId(), once(() -> begin(options, wantedId))));
+    }
+
+    /// Responds to a request for a watch with a refusal, in order with the other responses.
+    public void refuse(String reason) {
+        request(() -> client.onRefused(reason, hub.revision()));
     }
 
     /// Ends a watch. Does nothing if no watch has this id.
@@ -77,8 +94,8 @@ public final class WatchStream {
     public void requestProgress() {
         request(() -> {
             wantedRevision = hub.revision();
-            watchers.values().forEach(this::awaitBeginning);
-            hub.awaitProgress(this);
+            owner.jobs.start(forEachWatcher(this::awaitBeginning));
+            owner.awaitProgress(this);
         });
     }
 
@@ -88,21 +105,40 @@ public final class WatchStream {
 
     /// Continues after the client was not ready.
     public void resume() {
-        hub.execute(this::catchUp);
+        hub.submit(owner, once(this::catchUp));
     }
 
     /// Ends all watches without telling the client.
     public void close() {
-        hub.execute(this::end);
+        isAbandoned = true;
+        hub.submit(owner, once(this::end));
     }
 
     private void request(Runnable request) {
-        hub.execute(() -> {
-            if (!isClosed) {
-                request.run();
-                client.onRequestDone();
+        hub.submit(
+                owner,
+                once(() -> {
+                    if (!isClosed) {
+                        owner.jobs.start(once(request), once(client::onRequestDone));
+                    }
+                }));
+    }
+
+    /// A job that calls `action` for one watch in each step. The action may end watches.
+    private Job forEachWatcher(Consumer<Watcher> action) {
+        return new Job() {
+            private @Nullable Long last;
+
+            @Override
+            public boolean step() {
+                var next = last == null ? watchers.firstEntry() : watchers.higherEntry(last);
+                if (next != null) {
+                    last = next.getKey();
+                    action.accept(next.getValue());
+                }
+                return next != null;
             }
-        });
+        };
     }
 
     private void begin(WatchOptions options, long wantedId) {
@@ -112,7 +148,7 @@ public final class WatchStream {
             client.onRefused(problem, revision);
             return;
         }
-        var watcher = new Watcher(wantedId == 0 ? freeId() : wantedId, this, options);
+        var watcher = new Watcher(wantedId == 0 ? nextId++ : wantedId, this, options);
         watcher.next = options.startRevision() == 0 ? revision + 1 : options.startRevision();
         watchers.put(watcher.id(), watcher);
         if (wantedRevision != 0) {
@@ -122,7 +158,7 @@ public final class WatchStream {
             hub.schedule(this, true);
         }
         client.onCreated(watcher.id(), revision);
-        if (hub.dispatcher().add(watcher)) {
+        if (owner.dispatcher.add(watcher)) {
             enter(watcher, State.UP_TO_DATE);
         } else {
             enter(watcher, State.PAUSED);
@@ -141,7 +177,9 @@ public final class WatchStream {
             return "mvcc: duplicate watch ID provided on the WatchStream";
         }
         var objection = objection(options.keys());
-        return objection == null ? hub.budget().add(connection, options) : objection;
+        return objection == null
+                ? hub.budget().add(owner.principal, connection, options)
+                : objection;
     }
 
     /// Why the client may not see some keys, or null.
@@ -161,18 +199,28 @@ public final class WatchStream {
         return false;
     }
 
-    private long freeId() {
-        while (watchers.containsKey(nextId)) {
+    /// Sends events to a watch, if its client may still see them.
+    void send(Watcher watcher, EventBatch events, long revision) {
+        if (isPermitted(watcher)) {
+            client.onEvents(watcher, events, revision);
+            watcher.isQuiet = false;
+            hub.countEvents(events.events().size());
+        }
+    }
+
+    private boolean skipUsedId() {
+        var isUsed = watchers.containsKey(nextId);
+        if (isUsed) {
             nextId++;
         }
-        return nextId++;
+        return isUsed;
     }
 
     private void end(Watcher watcher) {
         watchers.remove(watcher.id());
-        hub.dispatcher().remove(watcher);
+        owner.dispatcher.remove(watcher);
         enter(watcher, State.ENDED);
-        hub.budget().remove(connection, watcher.options());
+        hub.budget().remove(owner.principal, connection, watcher.options());
         if (watcher.options().progress() && --withProgress == 0) {
             hub.schedule(this, false);
         }
@@ -180,11 +228,17 @@ public final class WatchStream {
     }
 
     /// Ends all watches.
-    void end() {
+    private void end() {
         if (!isClosed) {
             isClosed = true;
-            List.copyOf(watchers.values()).forEach(this::end);
-            hub.remove(this);
+            owner.jobs.start(forEachWatcher(this::end), once(() -> hub.remove(this)));
+        }
+    }
+
+    /// Tells the client that the member stops, unless it has closed the stream.
+    void onStopped() {
+        if (!isAbandoned) {
+            client.onStopped();
         }
     }
 
@@ -201,6 +255,10 @@ public final class WatchStream {
                                 .formatted(bytes)
                         + " (limits.answer_bytes_max): read the keys, and watch them from then on",
                 hub.revision());
+    }
+
+    WatchOwner owner() {
+        return owner;
     }
 
     WatchClient client() {
@@ -242,14 +300,15 @@ public final class WatchStream {
         while (!paused.isEmpty() && catchingUp < CATCHING_UP_MAX && client.isReady()) {
             var watcher = paused.getFirst();
             enter(watcher, State.CATCHING_UP);
-            hub.dispatcher().catchUp(watcher);
+            owner.dispatcher.catchUp(watcher);
         }
         if (behind == 0 && wantedRevision != 0) {
-            hub.awaitProgress(this);
+            owner.awaitProgress(this);
         }
     }
 
     /// Tells the client that all of its watches have reached `revision`, if it asked for that.
+    /// Watches that have lost their permission end first.
     ///
     /// @return false if the watches have not reached the revision yet
     boolean answerProgress(long revision) {
@@ -260,20 +319,33 @@ public final class WatchStream {
             return false;
         }
         wantedRevision = 0;
-        client.onProgress(ALL, revision);
+        owner.jobs.start(
+                forEachWatcher(this::isPermitted), once(() -> client.onProgress(ALL, revision)));
         return true;
     }
 
-    /// Reports the progress of watches that asked for it and had no events since the last report.
-    void tellProgress(long revision) {
-        for (var watcher : watchers.values()) {
-            if (watcher.options().progress()) {
-                var isThere = watcher.state == State.UP_TO_DATE && watcher.next <= revision + 1;
-                if (isThere && watcher.isQuiet && client.isReady()) {
-                    client.onProgress(watcher.id(), revision);
-                }
-                watcher.isQuiet = true;
+    /// Queues a progress report for the watches that asked for it and had no events since the last
+    /// one.
+    void queueProgressReport() {
+        if (!isReportQueued) {
+            isReportQueued = true;
+            hub.submit(
+                    owner,
+                    once(() -> {
+                        isReportQueued = false;
+                        owner.jobs.start(forEachWatcher(this::reportProgress));
+                    }));
+        }
+    }
+
+    private void reportProgress(Watcher watcher) {
+        if (watcher.options().progress()) {
+            var revision = owner.dispatcher.revision();
+            var isThere = watcher.state == State.UP_TO_DATE && watcher.next <= revision + 1;
+            if (isThere && watcher.isQuiet && client.isReady() && isPermitted(watcher)) {
+                client.onProgress(watcher.id(), revision);
             }
+            watcher.isQuiet = true;
         }
     }
 }

@@ -1,29 +1,24 @@
 package io.balsa.server.watch;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.RevisionChanges;
-import io.balsa.server.watch.WatchEvent.EventEncoder;
+import io.balsa.kv.store.KeyRange;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Watches that have reached the same revision, indexed by their keys.
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// Watches of one owner that have reached the same revision, indexed by their keys.
 final class WatcherGroup {
     /// The next revision to read.
     long next;
 
-    private final Map<Bytes, WatcherList> ofKeys = new HashMap<>();
-    private final RangeTree ofRanges = new RangeTree();
-    private final EventEncoder encoder;
-    private final List<WatcherList> concerned = new ArrayList<>();
-    private long addedBytes;
+    private final SequencedMap<Bytes, WatcherList> ofKeys = new LinkedHashMap<>();
+    private final RangeTree<WatcherList> ofRanges = new RangeTree<>();
     private int size;
 
-    WatcherGroup(long next, EventEncoder encoder) {
+    WatcherGroup(long next) {
         this.next = next;
-        this.encoder = encoder;
     }
 
     boolean isEmpty() {
@@ -35,7 +30,7 @@ final class WatcherGroup {
         if (keys.isSingle()) {
             ofKeys.computeIfAbsent(keys.key(), _ -> new WatcherList()).add(watcher);
         } else {
-            ofRanges.add(watcher);
+            ofRanges.computeIfAbsent(keys, WatcherList::new).add(watcher);
         }
         watcher.group = this;
         size++;
@@ -46,54 +41,51 @@ final class WatcherGroup {
         var keys = watcher.options().keys();
         if (keys.isSingle()) {
             ofKeys.computeIfPresent(
-                    keys.key(),
-                    (_, watchers) -> {
-                        watchers.remove(watcher);
-                        return watchers.isEmpty() ? null : watchers;
-                    });
+                    keys.key(), (_, list) -> removeEmpties(watcher, list) ? null : list);
         } else {
-            ofRanges.remove(watcher);
+            ofRanges.removeIf(keys, list -> removeEmpties(watcher, list));
         }
         watcher.next = Math.max(watcher.next, next);
         watcher.group = null;
         size--;
     }
 
-    /// A copy of the list of all watches.
-    List<Watcher> watchers() {
-        var all = new ArrayList<Watcher>(size);
-        ofKeys.values().forEach(watchers -> watchers.forEach(all::add));
-        ofRanges.forEach(all::add);
-        return all;
+    /// Removes a watch from its list, and says whether that is empty now.
+    private static boolean removeEmpties(Watcher watcher, WatcherList list) {
+        list.remove(watcher);
+        return list.isEmpty();
     }
 
-    /// Keeps what a revision changed for the watches of these keys, until [#concerned].
-    ///
-    /// @return about how many bytes there are to send now
-    long add(RevisionChanges changes) {
-        addedBytes = 0;
-        for (var change : changes.list()) {
-            var event = new WatchEvent(change, encoder);
-            var ofKey = ofKeys.get(change.key());
-            if (ofKey != null) {
-                add(event, ofKey);
-            }
-            ofRanges.forEach(change.key(), watchers -> add(event, watchers));
+    /// Removes any watch and returns it, or null if there is none.
+    @Nullable Watcher poll() {
+        var list = ofKeys.isEmpty() ? ofRanges.any() : ofKeys.firstEntry().getValue();
+        var watcher = list == null ? null : list.first();
+        if (watcher != null) {
+            remove(watcher);
         }
-        return addedBytes;
+        return watcher;
     }
 
-    private void add(WatchEvent event, WatcherList watchers) {
-        if (watchers.add(event)) {
-            concerned.add(watchers);
-        }
-        addedBytes += event.bytes(false) * watchers.size();
+    /// The watches of exactly this key.
+    @Nullable WatcherList ofKey(Bytes key) {
+        return ofKeys.isEmpty() ? null : ofKeys.get(key);
     }
 
-    /// The watches that have events since the last call.
-    List<WatcherList> concerned() {
-        var those = List.copyOf(concerned);
-        concerned.clear();
-        return those;
+    /// See [RangeTree#next].
+    RangeTree.@Nullable Entry<WatcherList> nextRange(Bytes key, @Nullable KeyRange after) {
+        return ofRanges.next(key, after);
+    }
+
+    /// The number of watches of a key. Stops counting when there are `enough`.
+    long count(Bytes key, long enough) {
+        var ofKey = ofKey(key);
+        var count = new long[] {ofKey == null ? 0 : ofKey.size()};
+        ofRanges.visit(
+                key,
+                list -> {
+                    count[0] += list.size();
+                    return count[0] >= enough;
+                });
+        return count[0];
     }
 }

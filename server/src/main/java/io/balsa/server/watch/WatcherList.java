@@ -1,9 +1,9 @@
 package io.balsa.server.watch;
 
+import io.balsa.server.watch.Jobs.Job;
+
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 
 /// The watches of a group with the same keys: a linked list whose links are fields of the watches,
@@ -11,9 +11,6 @@ import java.util.function.Consumer;
 final class WatcherList {
     private @Nullable Watcher first;
     private int size;
-
-    /// What the watches are to be sent next.
-    private @Nullable List<WatchEvent> events;
 
     void add(Watcher watcher) {
         watcher.following = first;
@@ -46,33 +43,24 @@ final class WatcherList {
         return first == null;
     }
 
-    /// Calls `action` for each watch. It may remove that watch.
-    void forEach(Consumer<Watcher> action) {
-        for (var watcher = first; watcher != null; ) {
-            var following = watcher.following;
-            action.accept(watcher);
-            watcher = following;
-        }
+    @Nullable Watcher first() {
+        return first;
     }
 
-    /// Keeps an event of these keys until [#takeEvents].
-    ///
-    /// @return is it the only one so far?
-    boolean add(WatchEvent event) {
-        var isFirst = events == null;
-        var all = events == null ? new ArrayList<WatchEvent>(1) : events;
-        all.add(event);
-        events = all;
-        return isFirst;
-    }
+    /// A job that calls `action` for one watch in each step. The action may remove that watch.
+    Job forEach(Consumer<Watcher> action) {
+        return new Job() {
+            private @Nullable Watcher next = first;
 
-    /// Removes the events and returns them. There must be some.
-    EventBatch takeEvents() {
-        var all = events;
-        if (all == null) {
-            throw new IllegalStateException("there are no events");
-        }
-        events = null;
-        return new EventBatch(all);
+            @Override
+            public boolean step() {
+                var watcher = next;
+                if (watcher != null) {
+                    next = watcher.following;
+                    action.accept(watcher);
+                }
+                return next != null;
+            }
+        };
     }
 }

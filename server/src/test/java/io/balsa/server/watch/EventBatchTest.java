@@ -49,6 +49,7 @@ class EventBatchTest {
         var pair = new KeyValue(Bytes.of("key"), Bytes.of("value"), revision, revision, 1);
         return new WatchEvent(
                 new KeyChange(pair, null),
+                0,
                 (change, _) -> {
                     encodings++;
                     return (change.pair().modRevision() + ",").getBytes(StandardCharsets.UTF_8);

@@ -3,7 +3,6 @@ package io.balsa.server.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChangeLog;
 import io.balsa.kv.store.KeyRange;
 
 import org.junit.jupiter.api.Test;
@@ -15,39 +14,35 @@ import java.util.SplittableRandom;
 
 class RangeTreeTest {
     private final SplittableRandom random = new SplittableRandom(5);
-    private final RangeTree tree = new RangeTree();
-    private final Set<Watcher> all = new HashSet<>();
-    private final WatchStream stream =
-            new WatchHub(new KeyChangeLog(1, 1), (_, _) -> new byte[0], WatchLimits.DEFAULT)
-                    .open(new RecordingClient(), "connection");
+    private final RangeTree<KeyRange> tree = new RangeTree<>();
+    private final Set<KeyRange> all = new HashSet<>();
 
-    /// Many ranges are the same, many are inside each other, and some have no end.
+    /// Many ranges begin at the same key, many are inside each other, and some have no end.
     @Test
     void findsThoseWhoseRangeHasTheKey() {
         for (var i = 0; i < 20_000; i++) {
             if (random.nextInt(all.size() + 1) < 300) {
-                var watcher = new Watcher(i, stream, WatchOptions.of(range(), 0));
-                all.add(watcher);
-                tree.add(watcher);
+                var keys = range();
+                all.add(keys);
+                assertThat(tree.computeIfAbsent(keys, () -> keys)).isEqualTo(keys);
             } else {
-                var watcher = new ArrayList<>(all).get(random.nextInt(all.size()));
-                all.remove(watcher);
-                tree.remove(watcher);
+                var keys = new ArrayList<>(all).get(random.nextInt(all.size()));
+                all.remove(keys);
+                tree.removeIf(keys, _ -> true);
             }
             if (i % 10 == 0) {
                 check(key(100));
             }
         }
-        var found = new ArrayList<Watcher>();
-        tree.forEach(found::add);
-        assertThat(found).containsExactlyInAnyOrderElementsOf(all);
     }
 
     private void check(Bytes key) {
-        var found = new ArrayList<Watcher>();
-        tree.forEach(key, watchers -> watchers.forEach(found::add));
+        var found = new ArrayList<KeyRange>();
+        for (var next = tree.next(key, null); next != null; next = tree.next(key, next.keys())) {
+            found.add(next.value());
+        }
         var expected = new HashSet<>(all);
-        expected.removeIf(watcher -> !watcher.options().keys().contains(key));
+        expected.removeIf(keys -> !keys.contains(key));
         assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
     }
 

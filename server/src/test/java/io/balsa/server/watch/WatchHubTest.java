@@ -6,10 +6,12 @@ import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyChange;
 import io.balsa.kv.store.KeyChangeLog;
 import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RevisionChanges;
 import io.balsa.server.TestMembers;
 import io.balsa.server.watch.WatchOptions.Filter;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.lang.ref.WeakReference;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /// The hub on one thread, which the test takes the turns of.
@@ -26,15 +29,22 @@ class WatchHubTest {
     private final KeyChangeLog log = changes.log();
     private final WatchHub hub = hub(limits(1 << 20, 1_000));
     private final RecordingClient client = new RecordingClient();
-    private final WatchStream stream = hub.open(client, "connection");
+    private @Nullable Problem denial;
+    private final WatchStream stream = hub.open(client, "owner", "connection", _ -> denial);
 
     private WatchHub hub(WatchLimits limits) {
-        return new WatchHub(log, (_, _) -> new byte[0], limits);
+        return hub(log, limits, 1);
+    }
+
+    /// @param stepNanos how long each step takes
+    private static WatchHub hub(KeyChangeLog log, WatchLimits limits, long stepNanos) {
+        var now = new AtomicLong();
+        return new WatchHub(log, (_, _) -> new byte[0], limits, () -> now.addAndGet(stepNanos), 1);
     }
 
     private WeakReference<WatchClient> openForSomebody() {
         var somebody = new RecordingClient();
-        hub.open(somebody, "connection")
+        hub.open(somebody, "somebody", "connection", _ -> null)
                 .create(
                         new WatchOptions(KeyRange.ALL, 0, Filter.EVERYTHING, false, false, false),
                         1);
@@ -260,36 +270,109 @@ class WatchHubTest {
     }
 
     @Test
-    void limitsWatchesByMemoryAndByConnection() {
-        var strict = hub(limits(1_000, 2));
-        var one = new RecordingClient();
-        var other = new RecordingClient();
-        var first = strict.open(one, "connection");
-        first.create(watch("a", 0), 0);
-        first.create(watch("a", 0), 0);
-        first.create(watch("a", 0), 0);
-        var second = strict.open(other, "another connection");
-        second.create(watch("a".repeat(500), 0), 0);
-        second.create(watch("a", 0), 0);
-        second.create(watch("a", 0), 0);
-        strict.turn();
+    void refusesInOrderWithOtherRequests() {
+        stream.create(watch("a", 0), 0);
+        stream.refuse("no");
+        stream.cancel(0);
+        settle();
 
-        assertThat(one.configured.getLast()).contains("limits.watches_per_connection_max");
-        assertThat(other.configured.getFirst()).contains("limits.watch_heap_percent");
-        assertThat(other.configured.get(1)).isEqualTo("0 created at 1");
-        first.close();
-        second.create(watch("a", 0), 0);
-        strict.turn();
-        assertThat(other.configured.getLast()).isEqualTo("1 created at 1");
-        assertThat(strict.statistics().watches()).isEqualTo(2);
+        assertThat(client.configured)
+                .containsExactly("0 created at 1", "refused: no", "0 cancelled");
+        assertThat(client.requestsDone).isEqualTo(3);
     }
 
-    /// Watches of all kinds begin, pause and end while the store is written, compacted and
-    /// replaced. Each sees all changes of its keys once, in order, or learns that they are
-    /// compacted.
+    @Test
+    void aWatchThatLostItsPermissionEndsInsteadOfGettingEvents() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        denial = Problem.PERMISSION_DENIED;
+        changes.put("a");
+        settle();
+
+        assertThat(client.responses).isZero();
+        assertThat(client.configured.getLast()).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void aWatchThatLostItsPermissionEndsBeforeRequestedProgress() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        denial = Problem.PERMISSION_DENIED;
+        stream.requestProgress();
+        settle();
+
+        assertThat(client.configured.get(1)).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void regularProgressIncludesOtherKeysAndEndsWithThePermission() {
+        var talkative = hub(new WatchLimits(1 << 20, 10, 10_000, 100));
+        var options = new WatchOptions(watch("a", 0).keys(), 0, Filter.NOTHING, false, true, false);
+        talkative.open(client, "owner", "connection", _ -> denial).create(options, 0);
+        talkative.turn();
+        changes.put("b", 3);
+        while (client.configured.size() < 2) {
+            talkative.turn();
+        }
+        denial = Problem.PERMISSION_DENIED;
+        while (client.configured.size() < 3) {
+            talkative.turn();
+        }
+
+        assertThat(client.configured.get(1)).isEqualTo("0 has come to 4");
+        assertThat(client.configured.get(2)).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void progressWaitsForTheRevisionAtWhichAWatchBegins() {
+        stream.create(watch("a", 4), 0);
+        stream.requestProgress();
+        settle();
+        assertThat(client.configured).hasSize(1);
+
+        changes.put("z", 2);
+        settle();
+        assertThat(client.configured).endsWith("-1 has come to 3");
+    }
+
+    @Test
+    void limitsTheWatchesOfAConnection() {
+        var strict = hub(limits(1 << 20, 2));
+        var first = strict.open(client, "owner", "connection", _ -> null);
+        for (var i = 0; i < 3; i++) {
+            first.create(watch("a", 0), 0);
+        }
+        strict.turn();
+        assertThat(client.configured.getLast()).contains("limits.watches_per_connection_max");
+
+        first.close();
+        strict.open(client, "owner", "connection", _ -> null).create(watch("a", 0), 0);
+        strict.turn();
+        assertThat(client.configured.getLast()).isEqualTo("0 created at 1");
+        assertThat(strict.statistics().watches()).isOne();
+    }
+
+    @Test
+    void anOwnerGetsHalfOfTheMemoryThatOthersHaveLeft() {
+        var strict = hub(limits(16 * Watcher.bytes(watch("a", 0)), 1_000));
+        var totals = new ArrayList<Long>();
+        for (var owner = 0; owner < 3; owner++) {
+            for (var connection = 0; connection < 20; connection++) {
+                strict.open(client, owner, connection, _ -> null).create(watch("a", 0), 0);
+            }
+            strict.turn();
+            totals.add(strict.statistics().watches());
+        }
+
+        assertThat(totals).containsExactly(8L, 12L, 14L);
+        assertThat(client.configured.getLast()).contains("limits.watch_heap_percent");
+    }
+
+    /// Watches of several owners begin and pause while the store is written, and slices end after
+    /// any step. Each sees all changes of its keys once, in order.
     @Test
     void everyWatchSeesEveryChangeOfItsKeysOnceAndInOrder() {
-        for (var seed = 0; seed < 30; seed++) {
+        for (var seed = 0; seed < 40; seed++) {
             new RandomWatches(seed).run();
         }
     }
@@ -319,15 +402,19 @@ class WatchHubTest {
     private static final class RandomWatches {
         private final SplittableRandom random;
         private final LoggedChanges changes = new LoggedChanges();
-        private final WatchHub hub =
-                new WatchHub(changes.log(), (_, _) -> new byte[0], limits(1 << 30, 1_000));
+        private final WatchHub hub;
         private final RecordingClient client = new RecordingClient();
-        private final WatchStream stream = hub.open(client, "connection");
+        private final List<WatchStream> streams = new ArrayList<>();
         private final Map<Long, WatchOptions> watches = new HashMap<>();
         private long nextId = 1;
 
         RandomWatches(int seed) {
             random = new SplittableRandom(seed);
+            hub = hub(changes.log(), limits(1 << 30, 1_000), 1L << random.nextInt(20));
+            var owners = random.nextInt(1, 20);
+            for (var i = 0; i < 20; i++) {
+                streams.add(hub.open(client, i % owners, i, _ -> null));
+            }
         }
 
         void run() {
@@ -337,7 +424,7 @@ class WatchHubTest {
                     case 1 -> client.room = random.nextInt(20);
                     case 2 -> {
                         client.room = 100;
-                        stream.resume();
+                        streams.forEach(WatchStream::resume);
                     }
                     case 3 -> changes.put(key(), random.nextInt(80));
                     case 4 -> changes.delete(KeyRange.prefix(Bytes.of(key())));
@@ -346,9 +433,10 @@ class WatchHubTest {
                 }
             }
             client.room = Integer.MAX_VALUE;
-            stream.resume();
-            hub.turn();
-            while (hub.statistics().behind() > 0) {
+            streams.forEach(WatchStream::resume);
+            changes.put("0", 50); // So that every watch has begun.
+            streams.forEach(WatchStream::requestProgress);
+            while (client.configured.size() < watches.size() + streams.size()) {
                 hub.turn();
             }
             watches.forEach(this::check);
@@ -364,7 +452,7 @@ class WatchHubTest {
                     };
             var last = changes.log().lastRevision();
             var options = WatchOptions.of(keys, random.nextLong(1, last + 50));
-            stream.create(options, nextId);
+            streams.get(random.nextInt(streams.size())).create(options, nextId);
             watches.put(nextId++, options);
         }
 
