@@ -1,5 +1,11 @@
 package io.balsa.server.port;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.port.CallClassifier.Classification;
+import io.balsa.server.port.limit.FixedBudget;
+import io.balsa.server.port.limit.MemoryBudget;
+import io.balsa.server.port.limit.Reservation;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
@@ -24,6 +30,9 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// A stream may have so much to send before its service should wait.
     private static final int AHEAD_BYTES_MAX = 128 << 10;
 
+    /// To decompress so many bytes takes about as long as to refuse a call.
+    private static final int INFLATED_BYTES_PER_PENALTY = 8 << 10;
+
     /// The packages of etcd's services.
     private static final Set<String> ETCD = Set.of("etcdserverpb", "v3lockpb", "v3electionpb");
 
@@ -34,17 +43,21 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private final PortMemory memory;
     private final int messageBytesMax;
     private final boolean isEtcd;
-    private final MemoryBudget.Reservation answer;
-    private MemoryBudget.Reservation request;
+
+    // Without any room until the call begins, and its owner is known.
+    private Reservation answer = new FixedBudget(0).reservation();
+    private Reservation request = answer;
 
     /// In place of `request` for a call that stays open; that one is then only for messages that
     /// arrive.
-    private MemoryBudget.@Nullable Reservation open;
+    private @Nullable Reservation open;
 
     private @Nullable GrpcConnection connection;
+    private @Nullable Classification owner;
+    private boolean isAdmitted;
 
     /// In place of `answer` when clients that do not read have used up the memory for that.
-    private MemoryBudget.@Nullable Reservation ownAnswer;
+    private @Nullable Reservation ownAnswer;
 
     private Consumer<Status> end = _ -> {};
     private long sentBytes;
@@ -75,8 +88,6 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         this.memory = memory;
         this.messageBytesMax = messageBytesMax;
         this.isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
-        this.request = memory.requests().reservation();
-        this.answer = memory.answers().reservation();
     }
 
     /// @param messageBytesMax of one message; more ends its call
@@ -99,24 +110,47 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// @param isStream may the client send several messages?
     /// @param end ends the call
     /// @return why there is no room, or null
-    @Nullable Status begin(GrpcConnection connection, boolean isStream, Consumer<Status> end) {
+    synchronized @Nullable Status begin(
+            GrpcConnection connection,
+            Classification owner,
+            boolean isStream,
+            Consumer<Status> end) {
         this.isStream = isStream;
         this.end = end;
         this.connection = connection;
-        request = connection.requests().reservation();
+        this.owner = owner;
+        request = connection.requests(owner).reservation();
+        answer = responses().reservation();
         expectMore(!isStream);
-        if (isStream) {
-            return stayOpen(0) ? null : openCallsFull();
+        isAdmitted = isStream ? stayOpen(0) : reserve(CALL_BYTES);
+        if (!isAdmitted) {
+            return isStream ? openCallsFull() : requestsFull();
         }
-        return request.add(CALL_BYTES) ? null : requestsFull();
+        connection.onAdmitted(owner);
+        return null;
+    }
+
+    /// The budget for the responses of a call that has begun.
+    MemoryBudget responses() {
+        return memory.responses(requireNonNull(owner));
+    }
+
+    private boolean reserve(long bytes) {
+        if (!request.add(bytes)) {
+            return false;
+        }
+        if (connection != null && request.mustArriveAtOnce()) {
+            connection.expectAtOnce(this);
+        }
+        return true;
     }
 
     @Override
     public synchronized boolean stayOpen(long bytes) {
-        if (isOver || connection == null) {
+        if (isOver || connection == null || owner == null) {
             return true;
         }
-        open = open == null ? connection.openCalls().reservation() : open;
+        open = open == null ? connection.openCalls(owner).reservation() : open;
         if (!open.resize(CALL_BYTES + bytes)) {
             return false;
         }
@@ -143,7 +177,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     /// Must the request arrive at once, because memory is nearly full?
     boolean mayNotWait() {
-        return isArriving && request.isInLastEighth();
+        return isArriving && request.mustArriveAtOnce();
     }
 
     /// Ends the call before its request is complete.
@@ -176,8 +210,16 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// A compressed message can need a thousand times its size.
     @Override
     public void inboundUncompressedSize(long bytes) {
+        var before = inflationPenalties();
         unpackedBytes += bytes;
+        if (connection != null) {
+            connection.client().throttle().penalize(inflationPenalties() - before);
+        }
         makeRoom();
+    }
+
+    private long inflationPenalties() {
+        return Math.max(0, unpackedBytes - sentBytes) / INFLATED_BYTES_PER_PENALTY;
     }
 
     private void makeRoom() {
@@ -186,7 +228,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
             throw tooLarge().asRuntimeException();
         }
         var more = Math.max(sentBytes, unpackedBytes) - requestBytes;
-        if (more > 0 && !request.add(more)) {
+        if (more > 0 && !reserve(more)) {
             throw requestsFull().asRuntimeException();
         }
         requestBytes += Math.max(more, 0);
@@ -275,6 +317,9 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     @Override
     public synchronized void streamClosed(Status status) {
         hasLeft = true;
+        if (isAdmitted) {
+            requireNonNull(connection).onClosed(requireNonNull(owner), status);
+        }
         if (!isAnswering) {
             endRequest();
         }

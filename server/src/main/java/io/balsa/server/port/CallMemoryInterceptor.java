@@ -24,7 +24,12 @@ final class CallMemoryInterceptor implements ServerInterceptor {
         var connection = requireNonNull(call.getAttributes().get(GrpcConnection.KEY));
         var guarded = new Guarded<>(call, memory);
         var isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
-        var full = memory.begin(connection, isStream, why -> guarded.close(why, new Metadata()));
+        var method = call.getMethodDescriptor().getFullMethodName();
+        var owner =
+                connection.client().classify(method, Credentials.of(headers, call.getAttributes()));
+        var full =
+                memory.begin(
+                        connection, owner, isStream, why -> guarded.close(why, new Metadata()));
         if (full != null) {
             guarded.close(full, new Metadata());
             return new ServerCall.Listener<>() {};

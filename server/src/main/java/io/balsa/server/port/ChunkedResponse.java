@@ -3,6 +3,7 @@ package io.balsa.server.port;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.server.http.StreamedBody;
+import io.balsa.server.port.limit.MemoryBudget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -98,7 +99,7 @@ final class ChunkedResponse implements StreamedBody.Output {
     private void look() {
         var waits = unsentParts.get() > 0;
         if (waits && waitedBefore && sentParts == sentBefore) {
-            Http11Connection.cutOff(context);
+            HttpResponses.cutOff(context);
         }
         waitedBefore = waits;
         sentBefore = sentParts;

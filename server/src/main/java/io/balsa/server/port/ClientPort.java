@@ -9,9 +9,7 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.RecvByteBufAllocator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +31,6 @@ public final class ClientPort implements AutoCloseable {
     public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_1_1, NettyTls.HTTP_2);
 
     private static final int ACCEPT_BACKLOG_MAX = 1024;
-
-    /// Each read is up to 64 KiB.
-    private static final int READS_PER_TURN = 2;
 
     /// What a connection may send before a service reads it. [CallMemory] does not count that, and
     /// gRPC would let it grow to 8 MiB.
@@ -61,6 +56,9 @@ public final class ClientPort implements AutoCloseable {
     private final CallCounts calls;
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
+    /// What a port serves.
+    public record Handlers(List<? extends BindableService> grpc, HttpHandler http) {}
+
     private ClientPort(
             Server server,
             EventLoops loops,
@@ -82,7 +80,7 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    /// Starts to listen, without TLS.
+    /// Starts to listen, without TLS. Each IP address is one owner.
     ///
     /// @param address its port may be 0 for any free one
     /// @throws IOException if the address cannot be used, for example because another process uses
@@ -93,27 +91,29 @@ public final class ClientPort implements AutoCloseable {
             HttpHandler handler,
             ClientPortLimits limits)
             throws IOException {
-        return open(List.of(address), services, handler, limits, null);
+        return open(
+                List.of(address), new Handlers(services, handler), limits, CallClassifier.BY_ADDRESS, null);
     }
 
     /// Starts to listen.
     ///
     /// @param addresses all with the same port. For a single one, it may be 0 for any free one
+/// @param classifier decides whose share of the limits a request uses
     /// @param tls for all connections; null for none
     /// @throws IOException if the address cannot be used, for example because another process uses
     ///   it
     public static ClientPort open(
-            List<InetSocketAddress> addresses,
-            List<? extends BindableService> services,
-            HttpHandler handler,
+            List<InetSocketAddress> addresses, Handlers handlers,
             ClientPortLimits limits,
+            CallClassifier classifier,
             @Nullable NettyTls tls)
             throws IOException {
         var address = addresses.getFirst();
         var loops = EventLoops.start(threads());
-        var memory = PortMemory.of(limits.memory());
+        var shared = ClientConnection.Shared.of(classifier, limits);
+        var memory = shared.memory();
         var calls = new CallCounts();
-        var choice = new ProtocolChoice(handler, limits, memory, tls);
+        var choice = new ProtocolChoice(handlers.http(), limits, shared, tls);
         var builder =
                 NettyServerBuilder.forAddress(
                                 address, InternalNettyServerCredentials.create(choice))
@@ -121,7 +121,6 @@ public final class ClientPort implements AutoCloseable {
                         .bossEventLoopGroup(loops.group())
                         .workerEventLoopGroup(loops.group())
                         .withOption(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
-                        .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, turns())
                         .directExecutor()
                         .addStreamTracerFactory(
                                 CallMemory.factory(memory, limits.grpcMessageBytesMax()))
@@ -129,7 +128,8 @@ public final class ClientPort implements AutoCloseable {
                         .intercept(new CallMemoryInterceptor());
         addresses.stream().skip(1).forEach(builder::addListenAddress);
         limit(builder, limits);
-        services.forEach(service -> builder.addService(CallErrorInterceptor.around(service)));
+        handlers.grpc()
+                .forEach(service -> builder.addService(CallErrorInterceptor.around(service)));
         try {
             return new ClientPort(builder.build().start(), loops, limits, memory, calls);
         } catch (IOException failure) {
@@ -191,11 +191,6 @@ public final class ClientPort implements AutoCloseable {
                 .keepAliveTimeout(limits.patience().answerNanosMax(), NANOSECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_NANOS_MIN, NANOSECONDS)
                 .permitKeepAliveWithoutCalls(true);
-    }
-
-    /// Reads only a limited amount at a time from one client, so that others get their turn.
-    private static RecvByteBufAllocator turns() {
-        return new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN);
     }
 
     /// Half of the processors. The other half applies commands and writes the log.

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The limits of the client port.
 ///
-/// @param connectionsMax the most open connections; further ones get 503, or `RESOURCE_EXHAUSTED`
-///   for gRPC
+/// @param connectionsMax the most open connections; a further one displaces another, see
+///   [io.balsa.server.port.limit.ConnectionLimit]
 /// @param callsPerConnectionMax the most gRPC calls at the same time on one connection; clients
 ///   wait with further ones, or they are refused. If a client cancels more than twice as many in 10
 ///   s, the connection is closed
@@ -29,8 +29,9 @@ public record ClientPortLimits(
         return memory.answerBytesMax() / 4 / connectionsMax;
     }
 
-    /// The most memory for messages of all clients together. A quarter of each is reserved for
-    /// messages up to 64 KiB.
+    /// The most memory for messages of all clients together. Each principal gets a share, see
+    /// [io.balsa.server.port.limit.SharedBudget]. Open calls, lease renewals and health probes have
+    /// budgets in addition, whose sizes follow from these.
     ///
     /// @param requestBytesMax for requests that have arrived, completely or partly, and have no
     ///   answer yet; beyond that 503 or `RESOURCE_EXHAUSTED`

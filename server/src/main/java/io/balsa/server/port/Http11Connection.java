@@ -1,5 +1,6 @@
 package io.balsa.server.port;
 
+import static io.balsa.server.port.HttpResponses.encoded;
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
@@ -7,20 +8,17 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.StreamedBody;
-import io.netty.buffer.Unpooled;
+import io.balsa.server.port.limit.Reservation;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
@@ -32,6 +30,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -52,8 +51,13 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     /// unread data, the system resets it, and the client may never see the reason.
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
 
+    /// The statuses that count as a penalty for the connection's throttle.
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 429, 503);
+
+    /// Each response needs a system call, so a request costs more than a gRPC call.
+    private static final int PENALTIES_PER_REQUEST = 4;
+
     private static final Logger LOG = LoggerFactory.getLogger(Http11Connection.class);
-    private static final RateLimitedLog LIMITED_LOG = RateLimitedLog.everyMinute(LOG);
     private static final UnexpectedErrorLog UNEXPECTED = new UnexpectedErrorLog(LOG);
 
     private enum State {
@@ -64,12 +68,13 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private final HttpHandler handler;
     private final ClientPortLimits limits;
+    private final ClientConnection client;
     private final PortMemory memory;
     private final RequestDecoder decoder;
     private final @Nullable HttpResponse refusal;
     private final Queue<Object> sentAhead = new ArrayDeque<>();
-    private final MemoryBudget.Reservation roomAhead;
-    private final MemoryBudget.Reservation partialHeadRoom;
+    private Reservation roomAhead;
+    private Reservation partialHeadRoom;
     private boolean sentTooMuchAhead;
     private State state = State.READING;
     private @Nullable PartialHttpRequest request;
@@ -86,14 +91,15 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     Http11Connection(
             HttpHandler handler,
             ClientPortLimits limits,
-            PortMemory memory,
+            ClientConnection client,
             RequestDecoder decoder,
             @Nullable HttpResponse refusal) {
         this.handler = handler;
         this.limits = limits;
-        this.memory = memory;
-        this.roomAhead = memory.requests().reservation();
-        this.partialHeadRoom = memory.requests().reservation();
+        this.client = client;
+        this.memory = client.memory();
+        this.roomAhead = client.unclassifiedRequests().reservation();
+        this.partialHeadRoom = client.unclassifiedRequests().reservation();
         this.decoder = decoder;
         this.refusal = refusal;
     }
@@ -125,7 +131,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             case READING -> take(context, message);
             case ANSWERING -> {
                 keep(message);
-                context.channel().config().setAutoRead(false);
+                client.throttle().setReading(false);
                 limitWait(context);
             }
             case ENDED -> ReferenceCountUtil.release(message);
@@ -154,8 +160,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             return false;
         }
         partialHeadRoom.release();
-        return !partialHeadRoom.add(PartialHttpRequest.bytes(decoder.partialHead()))
-                || partialHeadRoom.isInLastEighth();
+        partialHeadRoom = client.unclassifiedRequests().reservation();
+        return !partialHeadRoom.addWaiting(PartialHttpRequest.bytes(decoder.partialHead()));
     }
 
     @Override
@@ -190,14 +196,11 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     /// One read may bring thousands of requests. Those for which there is no room are refused when
     /// their turn comes.
     private void keep(Object message) {
-        var bytes =
-                switch (message) {
-                    case io.netty.handler.codec.http.HttpRequest head ->
-                            PartialHttpRequest.bytes(head);
-                    case HttpContent part -> part.content().readableBytes();
-                    default -> 0;
-                };
-        sentTooMuchAhead = sentTooMuchAhead || !roomAhead.add(bytes);
+        if (roomAhead.bytes() == 0) {
+            roomAhead = client.unclassifiedRequests().reservation();
+        }
+        var bytes = PartialHttpRequest.bytesOfPart(message);
+        sentTooMuchAhead = sentTooMuchAhead || !roomAhead.addWaiting(bytes);
         if (sentTooMuchAhead) {
             ReferenceCountUtil.release(message);
         } else {
@@ -209,7 +212,10 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         try {
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
                 partialHeadRoom.release();
-                request = new PartialHttpRequest(head, limits, memory);
+                request = new PartialHttpRequest(head, limits, client, context);
+                if (client.throttle().countRequest() || !request.isTrusted()) {
+                    client.throttle().penalize(PENALTIES_PER_REQUEST);
+                }
                 if (request.waitsToContinue()) {
                     context.writeAndFlush(new DefaultFullHttpResponse(HTTP_1_1, CONTINUE));
                 }
@@ -233,7 +239,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!sentAhead.isEmpty()) {
             limitWait(context);
         }
-        var room = memory.answers().reservation();
+        var room = arrived.responses().reservation();
         ask(context, arrived)
                 .thenApply(response -> sending(context, arrived, response, room))
                 .exceptionally(failure -> {
@@ -264,36 +270,18 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
             HttpResponse response,
-            MemoryBudget.Reservation room) {
+            Reservation room) {
         var rest = response.rest();
         if (rest != null) {
-            var head = new DefaultHttpResponse(HTTP_1_1, status(response));
-            response.headers().forEach(head.headers()::set);
+            var head = HttpResponses.head(response);
             return () -> stream(context, arrived, head, rest);
         }
         var encoded = encoded(fitting(response, room), arrived.isHead());
         return () -> send(context, arrived, encoded, room);
     }
 
-    private static HttpResponseStatus status(HttpResponse response) {
-        return HttpResponseStatus.valueOf(response.status());
-    }
-
-    /// The length is that of the body, even if the body is omitted (RFC 9110 §9.3.2).
-    private static FullHttpResponse encoded(HttpResponse response, boolean headOnly) {
-        var body = response.body().duplicate();
-        var encoded =
-                new DefaultFullHttpResponse(
-                        HTTP_1_1,
-                        status(response),
-                        headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
-        response.headers().forEach(encoded.headers()::set);
-        HttpUtil.setContentLength(encoded, body.remaining());
-        return encoded;
-    }
-
     /// The answer, or one that says that there is no room for it.
-    private HttpResponse fitting(HttpResponse response, MemoryBudget.Reservation room) {
+    private HttpResponse fitting(HttpResponse response, Reservation room) {
         var bytes = response.body().remaining();
         return room.add(bytes) || bytes <= limits.ownAnswerBytes()
                 ? response
@@ -311,11 +299,14 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
             FullHttpResponse response,
-            MemoryBudget.Reservation room) {
+            Reservation room) {
         arrived.release();
         if (state == State.ENDED) {
             room.release();
             return; // The client has left.
+        }
+        if (arrived.isTrusted() && REFUSALS.contains(response.status().code())) {
+            client.throttle().penalize(PENALTIES_PER_REQUEST);
         }
         var last = draining || !arrived.keepsAlive();
         HttpUtil.setKeepAlive(response.headers(), arrived.version(), !last);
@@ -331,7 +322,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             endRequests();
             sent.addListener(_ -> context.close());
         } else {
-            sent.addListener(end -> goOn(context, end.isSuccess()));
+            sent.addListener(
+                    _ -> client.throttle().afterPause(() -> goOn(context, sent.isSuccess())));
         }
     }
 
@@ -357,7 +349,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                 new ChunkedResponse(
                         context,
                         body,
-                        memory.answers(),
+                        arrived.responses(),
                         limits.patience().answerNanosMax(),
                         () -> {
                             arrived.release();
@@ -388,16 +380,10 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         stopTimer();
         if (!sent.isDone()) {
             var patience = limits.patience().answerNanosMax();
-            timer = context.executor().schedule(() -> cutOff(context), patience, NANOSECONDS);
+            timer =
+                    context.executor()
+                            .schedule(() -> HttpResponses.cutOff(context), patience, NANOSECONDS);
         }
-    }
-
-    static void cutOff(ChannelHandlerContext context) {
-        var client = context.channel().remoteAddress();
-        LIMITED_LOG.about(
-                "unread answers",
-                client + " did not read its answer within limits.answer_timeout_ms");
-        context.close();
     }
 
     /// Processes requests that were sent ahead. If a handler answers at once, this method is called
@@ -421,7 +407,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             }
             refuseToWait(context);
         }
-        context.channel().config().setAutoRead(true);
+        client.throttle().setReading(true);
     }
 
     /// Requests that were sent ahead take up memory, and the answer before them may take days, as
@@ -440,7 +426,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         var sent = context.writeAndFlush(encoded);
         awaitReader(context, sent);
         sent.addListener(_ -> linger(context));
-        context.channel().config().setAutoRead(true);
+        client.throttle().setReading(true);
     }
 
     private void linger(ChannelHandlerContext context) {

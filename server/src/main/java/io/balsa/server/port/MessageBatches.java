@@ -1,5 +1,6 @@
 package io.balsa.server.port;
 
+import io.balsa.server.port.limit.Reservation;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -35,7 +36,7 @@ public final class MessageBatches {
     private final FrameWriter frames;
     private final int stream;
     private final Runnable onSent;
-    private final MemoryBudget.Reservation memory;
+    private final Reservation memory;
     private final AtomicLong unsent = new AtomicLong();
 
     /// The next batch. Only the sending thread uses it.
@@ -43,12 +44,15 @@ public final class MessageBatches {
 
     private int batchBytes;
 
+    /// No batch may follow one that was dropped, or the client would miss its messages.
+    private boolean isRefused;
+
     private MessageBatches(ServerCall<?, ?> call, FrameWriter frames, Runnable onSent) {
         this.call = call;
         this.frames = frames;
         this.stream = frames.lastStream();
         this.onSent = onSent;
-        this.memory = frames.memory().answers().reservation();
+        this.memory = ((CallMemory) RequestMemory.KEY.get()).responses().reservation();
     }
 
     /// For a call that begins. Call it where gRPC calls the service.
@@ -91,13 +95,17 @@ public final class MessageBatches {
         return size;
     }
 
-    /// Sends the messages of the batch. If clients that do not read have used up the memory for
-    /// answers, the call ends instead.
+    /// Sends the messages of the batch. If its owner has used up its share of the memory for
+    /// responses, the call ends instead.
     public void send() {
         if (batch.isEmpty()) {
             return;
         }
         var bytes = batchBytes;
+        if (isRefused || !memory.add(bytes)) {
+            refuse();
+            return;
+        }
         var messages = frames.channel().alloc().directBuffer(bytes, bytes);
         for (var message : batch) {
             messages.writeByte(0).writeInt(size(message));
@@ -107,13 +115,6 @@ public final class MessageBatches {
         }
         batch.clear();
         batchBytes = 0;
-        if (!memory.add(bytes)) {
-            messages.release();
-            var full = frames.memory().answersFull(bytes);
-            // A client repeats a stream when the member is unavailable.
-            close(Status.UNAVAILABLE.withDescription(full));
-            return;
-        }
         unsent.addAndGet(bytes);
         frames.write(
                 stream,
@@ -123,6 +124,16 @@ public final class MessageBatches {
                     unsent.addAndGet(-bytes);
                     onSent.run();
                 });
+    }
+
+    private void refuse() {
+        if (!isRefused) {
+            isRefused = true;
+            // A client repeats a stream when the member is unavailable.
+            close(Status.UNAVAILABLE.withDescription(frames.memory().answersFull(batchBytes)));
+        }
+        batch.clear();
+        batchBytes = 0;
     }
 
     /// Ends the call, after everything was sent.

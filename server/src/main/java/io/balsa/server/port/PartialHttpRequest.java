@@ -8,6 +8,9 @@ import io.balsa.server.http.HttpConnection;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpTarget;
+import io.balsa.server.port.CallClassifier.Classification;
+import io.balsa.server.port.limit.MemoryBudget;
+import io.balsa.server.port.limit.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -39,10 +42,12 @@ final class PartialHttpRequest {
     private final HttpTarget target;
     private final ClientPortLimits limits;
     private final PortMemory memory;
-    private final MemoryBudget.Reservation room;
+    private final Map<String, String> headers;
+    private final Classification owner;
+    private final Reservation room;
 
     /// In place of `room` while the answer takes long.
-    private final MemoryBudget.Reservation openRoom;
+    private final Reservation openRoom;
 
     /// How many bytes of the body are reserved.
     private long reservedBytes;
@@ -55,12 +60,11 @@ final class PartialHttpRequest {
     PartialHttpRequest(
             io.netty.handler.codec.http.HttpRequest head,
             ClientPortLimits limits,
-            PortMemory memory)
+            ClientConnection client,
+            ChannelHandlerContext context)
             throws HttpRefusal {
         this.limits = limits;
-        this.memory = memory;
-        this.room = memory.requests().reservation();
-        this.openRoom = memory.openCalls().reservation();
+        this.memory = client.memory();
         checkReadable(head);
         checkUnderstood(head);
         this.head = head;
@@ -73,6 +77,12 @@ final class PartialHttpRequest {
         if (target.isAsterisk() && method != HttpMethod.OPTIONS) {
             throw new HttpRefusal(400, "only OPTIONS has the target *");
         }
+        this.headers = headers(head);
+        var session = TlsPipeline.session(context.pipeline());
+        var credentials = Credentials.of(headers, session, context.channel().remoteAddress());
+        this.owner = client.classify(method + " " + target.path(), credentials);
+        this.room = memory.requests(owner).reservation();
+        this.openRoom = memory.openCalls(owner).reservation();
         if (!room.add(bytes(head))) {
             throw new HttpRefusal(503, memory.requestsFull());
         }
@@ -98,9 +108,27 @@ final class PartialHttpRequest {
         return HEAD_BYTES + head.bytes() + (long) HEADER_BYTES * head.headers();
     }
 
+    /// The same of anything that the decoder produces.
+    static long bytesOfPart(Object part) {
+        return switch (part) {
+            case io.netty.handler.codec.http.HttpRequest head -> bytes(head);
+            case HttpContent content -> content.content().readableBytes();
+            default -> 0;
+        };
+    }
+
+    boolean isTrusted() {
+        return owner.isTrusted();
+    }
+
+    /// The budget for its response.
+    MemoryBudget responses() {
+        return memory.responses(owner);
+    }
+
     /// Must it arrive at once, because memory is nearly full?
     boolean mayNotWait() {
-        return room.isInLastEighth();
+        return room.mustArriveAtOnce();
     }
 
     /// The request has an answer, or will never be complete: releases its memory.
@@ -169,7 +197,7 @@ final class PartialHttpRequest {
                         this::stayOpen);
         var whole = body.nioBuffer();
         body = Unpooled.EMPTY_BUFFER;
-        return new HttpRequest(method, target, headers(), Map.of(), whole, connection);
+        return new HttpRequest(method, target, headers, Map.of(), whole, connection);
     }
 
     @Override
@@ -177,7 +205,7 @@ final class PartialHttpRequest {
         return method + " " + target.path();
     }
 
-    private Map<String, String> headers() {
+    private static Map<String, String> headers(io.netty.handler.codec.http.HttpRequest head) {
         var headers = new LinkedHashMap<String, String>();
         for (var header : head.headers()) {
             var name = header.getKey().toLowerCase(Locale.ROOT);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpResponse;
+import io.balsa.server.port.limit.InputMemory;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -18,6 +19,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.epoll.EpollSocketChannelConfig;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
 
 import org.jspecify.annotations.Nullable;
@@ -37,10 +40,15 @@ final class ProtocolChoice implements ProtocolNegotiator {
     /// each needs a file descriptor until its protocol is known.
     private static final int REFUSED_IN_WORDS_MAX = 32;
 
+    /// So many streams of a connection may outlast their calls without counting as memory. Any
+    /// client has some, until it has read their status.
+    private static final int ENDING_STREAMS_MAX = 8;
+
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
     private final AtomicInteger connections = new AtomicInteger();
     private final HttpHandler handler;
     private final ClientPortLimits limits;
+    private final ClientConnection.Shared shared;
     private final PortMemory memory;
     private final @Nullable NettyTls tls;
 
@@ -48,11 +56,12 @@ final class ProtocolChoice implements ProtocolNegotiator {
     ProtocolChoice(
             HttpHandler handler,
             ClientPortLimits limits,
-            PortMemory memory,
+            ClientConnection.Shared shared,
             @Nullable NettyTls tls) {
         this.handler = handler;
         this.limits = limits;
-        this.memory = memory;
+        this.shared = shared;
+        this.memory = shared.memory();
         this.tls = tls;
     }
 
@@ -76,6 +85,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
     private final class Chooser extends ByteToMessageDecoder {
         private final GrpcHttp2ConnectionHandler grpc;
         private @Nullable Object negotiation;
+        private @Nullable ClientConnection client;
         private boolean tooMany;
         private boolean inTheClear;
         private boolean isRefused;
@@ -87,12 +97,13 @@ final class ProtocolChoice implements ProtocolNegotiator {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             var count = connections.incrementAndGet();
-            tooMany = count > limits.connectionsMax();
             context.channel().closeFuture().addListener(_ -> connections.decrementAndGet());
             if (count > limits.connectionsMax() + REFUSED_IN_WORDS_MAX) {
                 var _ = context.close();
                 return;
             }
+            client = new ClientConnection(context.channel(), shared);
+            tooMany = !client.isAdmitted();
             if (tls != null) {
                 var gate = new TlsDetector(tls, limits.patience().handshakeNanosMax());
                 context.pipeline().addBefore(context.name(), null, gate);
@@ -141,10 +152,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
             }
             context.pipeline().addAfter(context.name(), null, plaintext.newHandler(grpc));
             context.pipeline().addAfter(context.name(), null, new WriteCoalescer());
-            var connection = new GrpcConnection(context.executor(), limits, memory);
-            var inputs = new InputMemory(context.channel(), memory.inputs(), this::onInputsFull);
-            grpc.setCumulator(inputs);
-            context.pipeline().addLast(new MemoryWatch(connection, inputs));
+            var connection = limitGrpc(context, requireNonNull(client));
             var event = (ProtocolNegotiationEvent) requireNonNull(negotiation);
             var known = InternalProtocolNegotiationEvent.getAttributes(event).toBuilder();
             known.set(GrpcConnection.KEY, connection);
@@ -155,8 +163,33 @@ final class ProtocolChoice implements ProtocolNegotiator {
             context.pipeline().remove(this);
         }
 
-        private void onInputsFull() {
-            handler.refused(HttpResponse.error(503, memory.inputsFull()));
+        private GrpcConnection limitGrpc(ChannelHandlerContext context, ClientConnection client) {
+            var connection = new GrpcConnection(context.executor(), limits, client);
+            var streams = grpc.connection();
+            streams.addListener(
+                    new Http2ConnectionAdapter() {
+                        @Override
+                        public void onStreamActive(Http2Stream stream) {
+                            connection.onStream();
+                        }
+                    });
+            var inputs =
+                    new InputMemory(
+                            context.channel(),
+                            client::inputs,
+                            () ->
+                                    Math.max(
+                                            0,
+                                            streams.numActiveStreams()
+                                                    - connection.admittedCalls()
+                                                    - ENDING_STREAMS_MAX),
+                            () -> {
+                                handler.refused(HttpResponse.error(503, memory.inputsFull()));
+                                client.throttle().disconnect();
+                            });
+            grpc.setCumulator(inputs);
+            context.pipeline().addLast(new MemoryWatch(connection, inputs));
+            return connection;
         }
 
         private void speakHttp(ChannelHandlerContext context, @Nullable HttpResponse refusal) {
@@ -168,7 +201,8 @@ final class ProtocolChoice implements ProtocolNegotiator {
             var decoder = new RequestDecoder(limits.httpHeadBytesMax());
             pipeline.addAfter(context.name(), DECODER, decoder);
             pipeline.addAfter(DECODER, ENCODER, new HttpResponseEncoder());
-            var connection = new Http11Connection(handler, limits, memory, decoder, refusal);
+            var connection =
+                    new Http11Connection(handler, limits, requireNonNull(client), decoder, refusal);
             pipeline.addAfter(ENCODER, null, connection);
             pipeline.addLast(new GrpcCommandHandler());
             pipeline.remove(this);

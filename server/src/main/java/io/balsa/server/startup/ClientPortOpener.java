@@ -39,6 +39,7 @@ import io.balsa.server.http.console.ConsoleRoutes;
 import io.balsa.server.lock.ClientElections;
 import io.balsa.server.lock.Locks;
 import io.balsa.server.metrics.ServerMetrics;
+import io.balsa.server.port.CallClassifier;
 import io.balsa.server.port.ClientPort;
 import io.balsa.server.port.ClientPortLimits;
 import io.balsa.server.startup.PeerPortOpener.PeerPort;
@@ -158,9 +159,9 @@ final class ClientPortOpener {
                     parts.keep(
                             ClientPort.open(
                                     config.http().socketAddresses(),
-                                    grpc,
-                                    handler,
+                                    new ClientPort.Handlers(grpc, handler),
                                     limits(),
+                                    CallClassifier.BY_ADDRESS,
                                     tls(metrics)));
             metrics.bindCalls(port.calls());
             var _ = port.failure().thenAccept(failure::complete);

@@ -4,12 +4,15 @@ import static io.grpc.stub.ServerCalls.asyncBidiStreamingCall;
 import static io.grpc.stub.ServerCalls.asyncUnaryCall;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -19,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -31,6 +35,14 @@ final class EchoService implements BindableService {
 
     static final MethodDescriptor<String, String> FOREVER =
             method("Forever", MethodType.BIDI_STREAMING);
+
+    /// The same, for which [PortFixture#BY_TOKEN] uses the reserve.
+    static final MethodDescriptor<String, String> RENEW =
+            method("Renew", MethodType.BIDI_STREAMING);
+
+    /// Echoes each message with [MessageBatches], as watches do.
+    static final MethodDescriptor<String, String> BATCHES =
+            method("Batches", MethodType.BIDI_STREAMING);
 
     /// Calls of [#NEVER] that stay open.
     final AtomicInteger forgotten = new AtomicInteger();
@@ -57,7 +69,27 @@ final class EchoService implements BindableService {
                 .addMethod(ONCE, asyncUnaryCall(this::answer))
                 .addMethod(NEVER, asyncUnaryCall(this::forget))
                 .addMethod(FOREVER, asyncBidiStreamingCall(Answers::new))
+                .addMethod(RENEW, asyncBidiStreamingCall(Answers::new))
+                .addMethod(BATCHES, (call, _) -> batches(call))
                 .build();
+    }
+
+    private static ServerCall.Listener<String> batches(ServerCall<String, String> call) {
+        var batches = requireNonNull(MessageBatches.of(call, () -> {}));
+        call.sendHeaders(new Metadata());
+        call.request(Integer.MAX_VALUE);
+        return new ServerCall.Listener<>() {
+            @Override
+            public void onMessage(String words) {
+                batches.add(List.of(words.getBytes(UTF_8)));
+                batches.send();
+            }
+
+            @Override
+            public void onHalfClose() {
+                batches.close(Status.OK);
+            }
+        };
     }
 
     private void forget(String words, StreamObserver<String> client) {

@@ -37,9 +37,17 @@ public final class Http2Frames {
     ///
     /// @param path up to 127 characters, such as `/etcdserverpb.KV/Put`
     public void call(int stream, String path) throws IOException {
+        call(stream, path, "");
+    }
+
+    /// Begins a call with a token of up to 127 characters; empty for none.
+    public void call(int stream, String path, String token) throws IOException {
         // HPACK without tables and Huffman coding.
         var others = "\u0001\u0001x\u000f\u0010\u0010application/grpc\0\u0002te\btrailers";
         var text = "\u0083\u0086\u0004%c%s%s".formatted((char) path.length(), path, others);
+        if (!token.isEmpty()) {
+            text += "\0\u0005token%c%s".formatted((char) token.length(), token);
+        }
         write(HEADERS, stream, text.getBytes(ISO_8859_1));
     }
 

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.http.HttpResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.HttpResponseEncoder;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,11 +69,8 @@ class MalformedRequestsTest {
     /// Does not use a socket, because that would sometimes join the parts.
     private static String answer(String... parts) {
         var limits = ClientPortLimits.defaults();
-        var decoder = new RequestDecoder(limits.httpHeadBytesMax());
-        var connection =
-                new Http11Connection(
-                        PortFixture.echo(), limits, PortMemory.of(limits.memory()), decoder, null);
-        var channel = new EmbeddedChannel(decoder, new HttpResponseEncoder(), connection);
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var channel = PortFixture.embedded(PortFixture.echo(), limits, shared);
         for (var part : parts) {
             if (channel.isOpen()) {
                 channel.writeInbound(Unpooled.copiedBuffer(part, ISO_8859_1));

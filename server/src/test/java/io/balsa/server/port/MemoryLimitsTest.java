@@ -11,10 +11,12 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.google.common.util.concurrent.ListenableFuture;
 
-import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpResponse;
+import io.balsa.server.port.CallClassifier.Classification;
+import io.balsa.server.port.CallClassifier.Reserve;
 import io.balsa.server.port.ClientPortLimits.Memory;
+import io.balsa.server.port.limit.SharedBudget;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -25,8 +27,6 @@ import io.grpc.stub.StreamObserver;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.HttpResponseEncoder;
-import io.netty.util.concurrent.ImmediateEventExecutor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +52,8 @@ class MemoryLimitsTest {
     private static final int MIB = 1 << 20;
     private static final String SMALL =
             "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 5\r\n\r\nsmall";
+
+    private static final Classification OWNER = new Classification("owner", true, Reserve.NONE);
 
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
@@ -149,17 +151,19 @@ class MemoryLimitsTest {
                                 ? first
                                 : completedStage(HttpResponse.text(200, ""));
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var memory = PortMemory.of(limits.memory());
-        var decoder = new RequestDecoder(limits.httpHeadBytesMax());
-        var connection = new Http11Connection(handler, limits, memory, decoder, null);
-        var channel = new EmbeddedChannel(decoder, new HttpResponseEncoder(), connection);
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory().ordinary();
+        var channel = PortFixture.embedded(handler, limits, shared);
         var ahead = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
 
         channel.writeInbound(
                 Unpooled.copiedBuffer("GET /first HTTP/1.1\r\nHost: x\r\n\r\n" + ahead, UTF_8));
         assertThat(memory.requests().used()).isBetween(MIB / 2L, (long) MIB);
         first.complete(HttpResponse.text(200, "first"));
-        channel.runPendingTasks();
+        for (var i = 0; i < 3_000; i++) {
+            channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+            channel.runPendingTasks();
+        }
 
         assertThat(answers(channel)).startsWith("HTTP/1.1 200 ").contains("HTTP/1.1 503 ");
         assertThat(memory.requests().used()).isZero();
@@ -167,7 +171,7 @@ class MemoryLimitsTest {
 
     @Test
     void aMessageThatDoesNotFitKeepsNoOtherOut() throws Exception {
-        var budget = new MemoryBudget(MIB);
+        var budget = new SharedBudget(MIB).of("owner", true);
         var isOver = new AtomicBoolean();
         var greedy =
                 Thread.startVirtualThread(() -> {
@@ -305,7 +309,7 @@ class MemoryLimitsTest {
                 .toList();
     }
 
-    private static void await(String what, BooleanSupplier condition) {
+    static void await(String what, BooleanSupplier condition) {
         var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as(what).isLessThan(deadline);
@@ -365,7 +369,7 @@ class MemoryLimitsTest {
         assertThat(EchoService.say(channel, words)).isEqualTo(words);
     }
 
-    /// Half of the memory has room for 128 of them, and each connection may have a quarter.
+    /// Half of the memory has room for 128 of them. A connection may have 32, and an owner 109.
     @Test
     void servesShortCallsWhileThereAreTooManyThatStayOpen() throws Exception {
         var port = port(echo(), new Memory(MIB, MIB));
@@ -378,7 +382,7 @@ class MemoryLimitsTest {
             }
 
             assertThat(EchoService.say(channel, "small")).isEqualTo("small");
-            var refused = client < 4 ? 8 : 40;
+            var refused = 40 - Math.clamp(109 - 32L * client, 0, 32);
             await("too many were refused", () -> done(calls) >= refused);
             assertThat(done(calls)).isEqualTo(refused);
         }
@@ -416,14 +420,15 @@ class MemoryLimitsTest {
     @Test
     void hasRoomForASmallAnswerOnEachConnectionInAnyCase() {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, 100 * MIB));
-        var memory = PortMemory.of(limits.memory());
-        while (memory.answers().reservation().add(1_000)) {
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory();
+        while (memory.responses(OWNER).reservation().add(1_000)) {
             // They are never read.
         }
-        var connection = new GrpcConnection(ImmediateEventExecutor.INSTANCE, limits, memory);
+        var connection = connection(limits, shared);
         var tracer = CallMemory.factory(memory, MIB).newServerStreamTracer("any", new Metadata());
         var call = (CallMemory) tracer;
-        assertThat(call.begin(connection, false, _ -> {})).isNull();
+        assertThat(call.begin(connection, OWNER, false, _ -> {})).isNull();
 
         assertThat(call.answer(1_000, true)).isTrue();
         assertThat(call.answer(1_000, false)).isFalse();
@@ -433,15 +438,25 @@ class MemoryLimitsTest {
 
     @Test
     void keepsNoRoomForTheAnswerToAClientThatHasLeft() {
-        var memory = PortMemory.of(new Memory(MIB, MIB));
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory();
         var tracer =
                 CallMemory.factory(memory, 1 << 20).newServerStreamTracer("any", new Metadata());
         var call = (CallMemory) tracer;
+        assertThat(call.begin(connection(limits, shared), OWNER, false, _ -> {})).isNull();
 
         call.streamClosed(Status.CANCELLED);
         call.answer(MIB / 2, true);
 
-        assertThat(memory.answers().used()).isZero();
+        assertThat(memory.ordinary().responses().used()).isZero();
+    }
+
+    private static GrpcConnection connection(
+            ClientPortLimits limits, ClientConnection.Shared shared) {
+        var channel = new EmbeddedChannel();
+        return new GrpcConnection(
+                channel.eventLoop(), limits, new ClientConnection(channel, shared));
     }
 
     /// Once it hears that it may go on, there is room for all of it.

@@ -3,10 +3,16 @@ package io.balsa.server.port;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpResponse;
+import io.balsa.server.port.CallClassifier.Classification;
+import io.balsa.server.port.CallClassifier.Reserve;
+import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -26,6 +32,16 @@ import java.util.concurrent.TimeUnit;
 final class PortFixture implements AfterEachCallback {
     private static final int SOCKET_MILLIS_MAX = 60_000;
 
+    /// The token is the owner, and clients without one are untrusted. Endpoints that end in `Renew`
+    /// or `Probe` use the reserves.
+    static final CallClassifier BY_TOKEN =
+            (endpoint, credentials) -> {
+                var token = credentials.token();
+                var other = endpoint.endsWith("Probe") ? Reserve.PROBE : Reserve.NONE;
+                var reserve = endpoint.endsWith("Renew") ? Reserve.RENEWAL : other;
+                return new Classification(token == null ? "" : token, token != null, reserve);
+            };
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     ClientPort port(HttpHandler handler) throws IOException {
@@ -40,6 +56,26 @@ final class PortFixture implements AfterEachCallback {
             throws IOException {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         return keep(ClientPort.open(any, List.of(service), handler, limits));
+    }
+
+    /// A port that takes the owner from the token.
+    ClientPort portByToken(BindableService service, HttpHandler handler, ClientPortLimits limits)
+            throws IOException {
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var handlers = new ClientPort.Handlers(List.of(service), handler);
+        return keep(ClientPort.open(List.of(any), handlers, limits, BY_TOKEN, null));
+    }
+
+    /// An HTTP/1.1 connection without a socket, whose clock stands still.
+    static EmbeddedChannel embedded(
+            HttpHandler handler, ClientPortLimits limits, ClientConnection.Shared shared) {
+        var channel = new EmbeddedChannel();
+        channel.freezeTime();
+        var client = new ClientConnection(channel, shared);
+        var decoder = new RequestDecoder(limits.httpHeadBytesMax());
+        var connection = new Http11Connection(handler, limits, client, decoder, null);
+        channel.pipeline().addLast(decoder, new HttpResponseEncoder(), connection);
+        return channel;
     }
 
     /// Answers with the body, or with the path if there is none.

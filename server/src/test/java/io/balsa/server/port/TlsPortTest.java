@@ -187,7 +187,11 @@ class TlsPortTest {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var services = List.of(new EchoService());
         return keep(
-                ClientPort.open(List.of(any), services, handler, ClientPortLimits.defaults(), tls));
+                ClientPort.open(
+                        List.of(any), new ClientPort.Handlers(services, handler),
+                        ClientPortLimits.defaults(),
+                        CallClassifier.BY_ADDRESS,
+                        tls));
     }
 
     private String get(ClientPort port, TlsFiles files, HttpClient.Version version)

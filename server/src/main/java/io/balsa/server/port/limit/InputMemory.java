@@ -1,4 +1,4 @@
-package io.balsa.server.port;
+package io.balsa.server.port.limit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -9,17 +9,23 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /// Limits what gRPC keeps of the bytes that a connection receives. Over the limit, the connection
 /// is closed.
 ///
 /// An incomplete message, or one that its service has not asked for yet, keeps the whole buffer of
-/// each of its frames. So one byte can keep 64 KiB, and [CallMemory] counts only the byte.
+/// each of its frames. So one byte can keep 64 KiB, and the budget for requests counts only the
+/// byte. A stream also stays in memory after its call has ended, until the client ends its side.
 ///
 /// Belongs to the event loop of the connection.
-final class InputMemory implements ByteToMessageDecoder.Cumulator {
+public final class InputMemory implements ByteToMessageDecoder.Cumulator {
     /// The approximate memory of gRPC's objects for a frame that waits.
     private static final int FRAME_BYTES = 250;
+
+    /// The approximate memory of a stream whose call has ended.
+    private static final int STREAM_BYTES = 2 << 10;
 
     /// So many buffers can be looked at after every read.
     private static final int FEW = 16;
@@ -27,8 +33,15 @@ final class InputMemory implements ByteToMessageDecoder.Cumulator {
     private static final int LOOK_SECONDS = 1;
 
     private final Channel channel;
-    private final MemoryBudget.Reservation memory;
+    private final Supplier<MemoryBudget> owner;
+    private final IntSupplier endedStreams;
     private final Runnable onFull;
+    private MemoryBudget budget;
+    private Reservation memory;
+    private long bufferBytes;
+
+    /// Counted only by the timer, because an honest client ends such streams a moment later.
+    private int lingeringStreams;
 
     /// Buffers of which gRPC still had parts at the last look. References of our own make it
     /// certain that nobody else uses them again meanwhile.
@@ -40,10 +53,19 @@ final class InputMemory implements ByteToMessageDecoder.Cumulator {
 
     private boolean isLookPlanned;
 
-    /// @param onFull is told before the connection is closed
-    InputMemory(Channel channel, MemoryBudget memory, Runnable onFull) {
+    /// @param owner the budget of the connection's current owner
+    /// @param endedStreams the number of open streams without a call
+    /// @param onFull closes the connection
+    public InputMemory(
+            Channel channel,
+            Supplier<MemoryBudget> owner,
+            IntSupplier endedStreams,
+            Runnable onFull) {
         this.channel = channel;
-        this.memory = memory.reservation();
+        this.owner = owner;
+        this.endedStreams = endedStreams;
+        this.budget = owner.get();
+        this.memory = budget.reservation();
         this.onFull = onFull;
         channel.closeFuture().addListener(_ -> end());
     }
@@ -60,10 +82,11 @@ final class InputMemory implements ByteToMessageDecoder.Cumulator {
     }
 
     /// What has arrived was read.
-    void onReadComplete() {
+    public void onReadComplete() {
         if (kept.size() <= FEW || kept.size() >= lookAt) {
             look();
         }
+        reserve();
     }
 
     private void look() {
@@ -79,10 +102,25 @@ final class InputMemory implements ByteToMessageDecoder.Cumulator {
             }
         }
         lookAt = 2 * kept.size();
+        bufferBytes = bytes;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Another object stands for another owner.
+    private void reserve() {
+        if (!channel.isOpen()) {
+            return;
+        }
+        if (owner.get() != budget) {
+            memory.end();
+            budget = owner.get();
+            memory = budget.reservation();
+        }
+        var ended = endedStreams.getAsInt();
+        lingeringStreams = Math.min(lingeringStreams, ended);
+        var bytes = bufferBytes + (long) lingeringStreams * STREAM_BYTES;
         if (!memory.resize(bytes)) {
             onFull.run();
-            channel.unsafe().closeForcibly();
-        } else if (!kept.isEmpty() && !isLookPlanned) {
+        } else if ((bytes > 0 || ended > 0) && !isLookPlanned) {
             // The service may read the rest without another read here.
             isLookPlanned = true;
             var _ = channel.eventLoop().schedule(this::lookAgain, LOOK_SECONDS, SECONDS);
@@ -91,7 +129,9 @@ final class InputMemory implements ByteToMessageDecoder.Cumulator {
 
     private void lookAgain() {
         isLookPlanned = false;
+        lingeringStreams = endedStreams.getAsInt();
         look();
+        reserve();
     }
 
     private void end() {
