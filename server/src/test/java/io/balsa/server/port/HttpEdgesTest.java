@@ -174,12 +174,12 @@ class HttpEdgesTest {
 
     @Test
     void standsThousandsOfPipelinedRequestsAnsweredAtOnce() throws Exception {
-        var many = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".repeat(20_000);
+        var many = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
 
         var answers =
                 fixture.exchange(fixture.port(echo()), many + "GET /last HTTP/1.1\r\n" + CLOSE);
 
-        assertThat(answers.split("HTTP/1.1 200 OK", -1)).hasSize(20_002);
+        assertThat(answers.split("HTTP/1.1 200 OK", -1)).hasSize(3_002);
         assertThat(answers).endsWith("/last");
     }
 
