@@ -140,6 +140,7 @@ public final class ExactlyOnceWriter {
                 .whenComplete((answer, failure) -> opened.end(once))
                 .handle((answer, thrown) -> {
                     if (thrown == null) {
+                        opened.onOpened(answer.getRevision());
                         return opened;
                     }
                     var failure = failure(thrown);

@@ -23,6 +23,7 @@ final class Session {
     private final int unansweredMax;
     private final TreeSet<Long> unanswered = new TreeSet<>();
     private long next;
+    private long seenRevision;
 
     /// A new session, which the store does not know yet.
     Session(int unansweredMax, SecureRandom random) {
@@ -40,10 +41,15 @@ final class Session {
         return ByteString.copyFrom(bytes);
     }
 
-    /// Opens the session with a command that changes nothing. If the first real command opened it,
-    /// and were sent again after the store had forgotten the session, it would be applied twice.
+    /// Opens the session with a command that changes nothing.
     Once opening() {
         return begin().toBuilder().setOpens(true).build();
+    }
+
+    /// Every write carries the revision at which the session was opened. So the store refuses it
+    /// after an eviction, even if a late copy of the opening has created the session again.
+    synchronized void onOpened(long revision) {
+        seenRevision = revision;
     }
 
     /// The next number. It is in progress until [#end].
@@ -59,6 +65,7 @@ final class Session {
                 .setClientId(name)
                 .setSerial(serial)
                 .setAnsweredBelow(unanswered.first())
+                .setSeenRevision(seenRevision)
                 .build();
     }
 

@@ -165,7 +165,8 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                                 bytes(once.getClientId()),
                                 once.getSerial(),
                                 once.getOpens(),
-                                once.getAnsweredBelow());
+                                once.getAnsweredBelow(),
+                                once.getSeenRevision());
         return new Execute(operation, serial, WorkLimits.DEFAULT);
     }
 

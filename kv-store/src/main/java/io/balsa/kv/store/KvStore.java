@@ -82,7 +82,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     private static final int REMEMBERED_WEIGHT = 8;
 
     /// Change this number whenever the same state gets another digest.
-    private static final int DIGEST_FORMAT = 4;
+    private static final int DIGEST_FORMAT = 5;
 
     /// About what a pair takes in memory beside its key and value. Part of the format: must be the
     /// same on every member, forever.
@@ -135,17 +135,18 @@ public final class KvStore implements StateMachine<LazyResult> {
             return new Rejected(revision(), malformed.problem());
         }
         var wanted = known instanceof ByUser(_, var inner) ? inner : known;
+        var owner = known instanceof ByUser(var user, _) ? user : "";
         var problem = authorization().problem(known);
         // These two are checked as they are carried out, so that nothing is done twice.
         if (problem == null && !(wanted instanceof Execute || wanted instanceof ChangeAuth)) {
-            problem = problem(wanted);
+            problem = problem(owner, wanted);
         }
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
         var outcome =
                 switch (wanted) {
-                    case Execute execute -> execute(execute, hasHistory);
+                    case Execute execute -> execute(owner, execute, hasHistory);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
                     case RefusePuts(var isRefusing) -> refusePuts(isRefusing);
@@ -166,10 +167,10 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// What the present state has against a command, or null. Changes nothing, and does not look at
-    /// permissions. A command that its session answers has no problem.
-    public @Nullable Problem problem(Command command) {
+    /// permissions. A command that a session of `owner` answers has no problem.
+    public @Nullable Problem problem(String owner, Command command) {
         return switch (command) {
-            case Execute(_, var serial, _) when serial != null && !sessions.isNew(serial) -> null;
+            case Execute execute when !sessions.isNew(owner, execute) -> null;
             case Execute execute when !hasRoomFor(execute) -> Problem.STORE_FULL;
             case Execute execute -> execution(execute, true).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
@@ -185,15 +186,8 @@ public final class KvStore implements StateMachine<LazyResult> {
         };
     }
 
-    private LazyResult execute(Execute command, boolean hasHistory) {
-        var serial = command.sessionSerial();
-        if (serial == null) {
-            return carryOut(command, hasHistory);
-        }
-        var problem = CommandRules.problem(serial);
-        return problem == null
-                ? sessions.answer(serial, revision(), () -> carryOut(command, hasHistory).result())
-                : new Rejected(revision(), problem);
+    private LazyResult execute(String owner, Execute command, boolean hasHistory) {
+        return sessions.answer(owner, command, revision(), () -> carryOut(command, hasHistory));
     }
 
     private LazyResult carryOut(Execute command, boolean hasHistory) {
@@ -258,6 +252,7 @@ public final class KvStore implements StateMachine<LazyResult> {
             return new Rejected(revision(), problem);
         }
         setAuth(edit.result());
+        sessions.retainUsers(auth.users()::containsKey);
         return new AuthResult(revision());
     }
 

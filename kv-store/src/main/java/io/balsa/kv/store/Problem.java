@@ -52,15 +52,21 @@ public enum Problem {
     PERMISSION_DENIED(Category.PERMISSION_DENIED, "permission denied"),
     /// The token was not made here, is too old, or is from before a change of the password.
     INVALID_AUTH_TOKEN(Category.UNAUTHENTICATED, "invalid auth token"),
-    /// The session's name is empty or too long, or the serial is negative.
+    /// The session's name is empty or too long, or the serial is out of range.
     BAD_SESSION(
-            Category.INVALID, "session must have 1 to 64 bytes, and serial must not be negative"),
+            Category.INVALID, "session must have 1 to 64 bytes, and serial must be 0 to 2^63-2"),
     /// The session was never opened, or the store has forgotten it. This attempt was not applied.
     /// Whether an earlier one was is unknown.
     SESSION_UNKNOWN(Category.SESSION_LOST, "session is not known or has expired: open a new one"),
     /// The store has forgotten the answer of this serial. This attempt was not applied. Whether an
     /// earlier one was is unknown.
     SERIAL_FORGOTTEN(Category.SESSION_LOST, "serial is too far behind in its session"),
+    /// The store cannot tell whether this write belongs to a session that it has evicted. This
+    /// attempt was not applied. Whether an earlier one was is unknown.
+    SESSION_NEEDS_REVISION(
+            Category.SESSION_LOST,
+            "too many sessions have expired to recognize a retry: send new writes with"
+                    + " seen_revision, a recent revision of the store"),
     /// The entry in the log is not a command.
     MALFORMED_COMMAND(Category.UNREADABLE_COMMAND, "command is malformed"),
     /// The entry in the log is a command in a format that this version of Balsa does not know.

@@ -6,11 +6,14 @@ package io.balsa.kv.store;
 /// These limits decide what is forgotten, which is part of the replicated state. So they must be
 /// the same on all members and must not change while the group runs.
 ///
-/// @param sessionsMax number of sessions; beyond that, the least recently used are forgotten
-/// @param answersMax answers of one session; beyond that, those with the lowest serials are
+/// The limits are for the whole store. Over a limit, the user who holds most gives some up.
+///
+/// @param sessionsMax number of sessions; beyond that, the least recently used are evicted. Also
+///   the number of tombstones
+/// @param answersMax responses of one session; beyond that, those with the lowest serials are
 ///   forgotten
-/// @param answerBytesMax approximate bytes of all answers; beyond that, the least recently used
-///   sessions are forgotten, except the current one
+/// @param answerBytesMax approximate bytes of all responses; beyond that, those of the least
+///   recently used sessions are forgotten. The sessions remain
 public record SessionLimits(int sessionsMax, int answersMax, long answerBytesMax) {
     public static final SessionLimits DEFAULT = new SessionLimits(10_000, 256, 64L << 20);
 

@@ -35,7 +35,7 @@ class DeterminismTest {
         var store = new LoggedStore(LIMITS);
         log(7).forEach(store::apply);
 
-        assertThat(store.store.digest()).isEqualTo(2354653584L);
+        assertThat(store.store.digest()).isEqualTo(2506159695L);
     }
 
     @Test

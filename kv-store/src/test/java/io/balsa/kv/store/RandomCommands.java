@@ -107,7 +107,8 @@ public final class RandomCommands {
                         Bytes.of("s" + random.nextInt(5)),
                         random.nextInt(12),
                         random.nextInt(3) > 0,
-                        random.nextInt(10));
+                        random.nextInt(10),
+                        random.nextBoolean() ? 0 : random.nextInt(500));
     }
 
     private Operation operation(int depth) {

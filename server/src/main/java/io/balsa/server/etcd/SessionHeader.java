@@ -51,7 +51,8 @@ public final class SessionHeader implements ServerInterceptor {
                         ByteStrings.bytes(once.getClientId()),
                         once.getSerial(),
                         once.getOpens(),
-                        once.getAnsweredBelow());
+                        once.getAnsweredBelow(),
+                        once.getSeenRevision());
         return new WriteNumber(serial, once.getFirstAttempt());
     }
 }

@@ -73,7 +73,7 @@ record EarlyRefusal(ReplicatedStore store, Command command, boolean isRepeated) 
     private CompletableFuture<Optional<Rejected>> ask(Consistency consistency) {
         return store.ask(
                 replica ->
-                        Optional.ofNullable(replica.problem(command))
+                        Optional.ofNullable(replica.problem("", command))
                                 .map(problem -> new Rejected(replica.revision(), problem)),
                 consistency);
     }

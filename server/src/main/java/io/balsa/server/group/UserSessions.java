@@ -28,6 +28,7 @@ final class UserSessions {
         digest.update(name);
         digest.update(once.session().buffer());
         var session = Bytes.owning(digest.digest());
-        return new SessionSerial(session, once.serial(), once.opens(), once.answeredBelow());
+        return new SessionSerial(
+                session, once.serial(), once.opens(), once.answeredBelow(), once.seenRevision());
     }
 }

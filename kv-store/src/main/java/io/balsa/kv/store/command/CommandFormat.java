@@ -43,6 +43,7 @@ import java.util.List;
 ///                                                     kind + 0x20 that there are `limits`
 ///     trace     = trace id:16 span id:8               where spans of the command belong
 ///     once      = flags:1 session:bytes serial:number answeredBelow:number
+///                 [seenRevision:number]               flags + 2 says that it is there
 ///     limits    = transactionKeysMax:number answerBytesMax:number
 ///     compact   = revision:number                     without `once` and `limits`
 ///     grant     = id:number ttlMillis:number          this and the next ones likewise
@@ -100,6 +101,7 @@ public final class CommandFormat {
     static final int KEEPS_LEASE = 4;
     static final int HAS_LEASE = 8;
     static final int OPENS = 1;
+    static final int WITH_SEEN_REVISION = 2;
     static final int VALUE_TARGET = 15;
 
     // The position in its list is the number of each constant.
@@ -248,10 +250,15 @@ public final class CommandFormat {
                         | (sessionSerial == null ? 0 : WITH_ONCE)
                         | (isLimited ? WITH_LIMITS : 0));
         if (sessionSerial != null) {
-            writer.octet(sessionSerial.opens() ? OPENS : 0);
+            var seen = sessionSerial.seenRevision();
+            writer.octet(
+                    (sessionSerial.opens() ? OPENS : 0) | (seen == 0 ? 0 : WITH_SEEN_REVISION));
             writer.bytes(sessionSerial.session());
             writer.number(sessionSerial.serial());
             writer.number(sessionSerial.answeredBelow());
+            if (seen != 0) {
+                writer.number(seen);
+            }
         }
         if (isLimited) {
             writer.number(limits.transactionKeysMax());

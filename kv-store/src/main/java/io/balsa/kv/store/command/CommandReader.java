@@ -146,9 +146,12 @@ public final class CommandReader {
     }
 
     private SessionSerial sessionSerial() throws MalformedCommandException {
-        var opens = flags(CommandFormat.OPENS) != 0;
-        var session = bytes();
-        return new SessionSerial(session, number(), opens, number());
+        var flags = flags(CommandFormat.OPENS | CommandFormat.WITH_SEEN_REVISION);
+        var opens = (flags & CommandFormat.OPENS) != 0;
+        var hasSeen = (flags & CommandFormat.WITH_SEEN_REVISION) != 0;
+        var serial = new SessionSerial(bytes(), number(), opens, number(), hasSeen ? number() : 0);
+        require(hasSeen == (serial.seenRevision() != 0));
+        return serial;
     }
 
     private Operation operation(int kind, int depth) throws MalformedCommandException {

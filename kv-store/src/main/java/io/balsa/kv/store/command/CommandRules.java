@@ -47,7 +47,9 @@ public final class CommandRules {
     /// What is wrong with a session's name or a command's serial, or null if nothing is.
     public static @Nullable Problem problem(SessionSerial sessionSerial) {
         var size = sessionSerial.session().size();
-        return size == 0 || size > SessionSerial.SESSION_BYTES_MAX || sessionSerial.serial() < 0
+        // The floor of a session must be able to rise above every serial.
+        var isInRange = sessionSerial.serial() >= 0 && sessionSerial.serial() < Long.MAX_VALUE;
+        return size == 0 || size > SessionSerial.SESSION_BYTES_MAX || !isInRange
                 ? Problem.BAD_SESSION
                 : null;
     }

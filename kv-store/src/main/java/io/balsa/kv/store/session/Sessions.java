@@ -1,160 +1,232 @@
 package io.balsa.kv.store.session;
 
 import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.LazyResult;
 import io.balsa.kv.store.SessionLimits;
 import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.mvcc.StateChecksum;
-import io.balsa.kv.store.mvcc.StateHash;
 
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
-/// Remembers answers, so that a command that is sent again is not applied again ([SessionSerial]).
+/// Remembers responses, so that a command that is sent again is not applied again. [SessionSerial]
+/// states the guarantee.
 ///
-/// Which answers are remembered depends only on the order of the log.
+/// Sessions belong to an owner: a user's name, or the empty string for anonymous clients. Sessions,
+/// bytes of responses and tombstones are each limited for the whole store. Over a limit, the owner
+/// that holds most gives some up. So with n owners, each can rely on an n-th of every limit.
+///
+/// What is remembered depends only on the order of the log.
 public final class Sessions {
     private final SessionLimits limits;
+    private final SortedMap<String, OwnerSessions> owners = new TreeMap<>();
 
-    /// From the least to the most recently used.
-    private final SequencedMap<Bytes, Session> byName = new LinkedHashMap<>();
+    /// In this order, because the eviction of a session frees bytes and may add a tombstone.
+    private final List<Pool> pools;
 
     private long digest;
-    private long answerBytes;
+
+    /// The sessions of an owner as they were at one moment.
+    ///
+    /// @param tombstones from the oldest to the newest
+    /// @param sessions from the least to the most recently used
+    public record Frozen(
+            String owner,
+            SessionState.Evicted evicted,
+            List<Bytes> tombstones,
+            List<SessionState.Frozen> sessions) {}
 
     public Sessions(SessionLimits limits) {
         this.limits = limits;
+        var count = limits.sessionsMax();
+        var bytes = limits.answerBytesMax();
+        this.pools =
+                List.of(
+                        new Pool(count, OwnerSessions::sessionCount, OwnerSessions::evictSession),
+                        new Pool(bytes, OwnerSessions::responseBytes, OwnerSessions::evictResponse),
+                        new Pool(
+                                count,
+                                OwnerSessions::tombstoneCount,
+                                OwnerSessions::evictTombstone));
     }
 
-    /// The answer to a command. The command is carried out unless that was done before.
+    /// The response to a command. The command is applied unless it may have been applied before.
     ///
     /// @param revision the store's revision before the command
-    /// @param command carries the command out
-    public KvResult answer(SessionSerial sessionSerial, long revision, Supplier<KvResult> command) {
-        var session = byName.get(sessionSerial.session());
-        if (session == null) {
-            if (!sessionSerial.opens()) {
-                return new Rejected(revision, Problem.SESSION_UNKNOWN);
-            }
-            session = new Session(sessionSerial.session());
+    /// @param execution applies the command
+    public LazyResult answer(
+            String owner, Execute command, long revision, Supplier<LazyResult> execution) {
+        var serial = command.sessionSerial();
+        if (serial == null) {
+            return execution.get();
         }
-        byName.putLast(session.name, session);
-        session.forgetBelow(Math.min(sessionSerial.answeredBelow(), sessionSerial.serial()));
-        if (sessionSerial.serial() < session.floor) {
-            return new Rejected(revision, Problem.SERIAL_FORGOTTEN);
-        }
-        var first = session.answers.get(sessionSerial.serial());
+        var own = sessionsOf(owner);
+        var first = own.response(serial);
         if (first != null) {
+            change(own, () -> own.use(serial));
             return first;
         }
-        var answer = command.get();
-        session.remember(sessionSerial.serial(), answer);
-        makeRoom(session);
-        return answer;
+        var isWrite = !command.operation().isReadOnly();
+        var invalid = CommandRules.problem(serial);
+        var problem = invalid == null ? own.problem(serial, isWrite) : invalid;
+        if (problem != null) {
+            return new Rejected(revision, problem);
+        }
+        var response = execution.get().result();
+        change(own, () -> remember(own, serial, isWrite, response));
+        for (var pool : pools) {
+            while (pool.total > pool.limit) {
+                var largest = pool.holders.last();
+                change(largest, () -> pool.eviction.accept(largest));
+            }
+        }
+        return response;
     }
 
-    /// Would [#answer] carry the command out? Changes nothing.
-    public boolean isNew(SessionSerial sessionSerial) {
-        var session = byName.get(sessionSerial.session());
-        return session == null
-                ? sessionSerial.opens()
-                : sessionSerial.serial() >= session.floor
-                        && !session.answers.containsKey(sessionSerial.serial());
+    /// Would [#answer] apply the command? Changes nothing.
+    public boolean isNew(String owner, Execute command) {
+        var serial = command.sessionSerial();
+        if (serial == null) {
+            return true;
+        }
+        var own = sessionsOf(owner);
+        var isWrite = !command.operation().isReadOnly();
+        return own.response(serial) == null && own.problem(serial, isWrite) == null;
     }
 
-    /// A session as it was at one moment.
-    public record Frozen(Bytes name, long floor, SortedMap<Long, KvResult> answers) {}
+    private OwnerSessions sessionsOf(String owner) {
+        var known = owners.get(owner);
+        return known == null ? new OwnerSessions(owner) : known;
+    }
 
-    /// All present sessions, from the least to the most recently used.
+    private void remember(
+            OwnerSessions own, SessionSerial serial, boolean isWrite, KvResult response) {
+        var session = own.use(serial);
+        if (isWrite) {
+            own.recordWrite(session, serial, response.revision());
+        }
+        if (ResultSize.of(response) > limits.answerBytesMax()) {
+            own.forgetBelow(session, serial.serial() + 1);
+            return;
+        }
+        own.remember(session, serial.serial(), response);
+        if (session.responses.size() > limits.answersMax()) {
+            own.forgetBelow(session, session.responses.firstKey() + 1);
+        }
+    }
+
+    /// Changes the sessions of an owner, and keeps the totals and rankings up to date.
+    private void change(OwnerSessions own, Runnable change) {
+        remove(own);
+        change.run();
+        add(own);
+    }
+
+    private void add(OwnerSessions own) {
+        owners.put(own.owner, own);
+        digest += own.digest();
+        pools.forEach(pool -> pool.add(own));
+    }
+
+    private void remove(OwnerSessions own) {
+        if (owners.remove(own.owner) != null) {
+            digest -= own.digest();
+            pools.forEach(pool -> pool.remove(own));
+        }
+    }
+
+    /// Forgets everything of users that no longer exist, so that a later user of the same name
+    /// cannot read their responses.
+    public void retainUsers(Predicate<String> exists) {
+        owners.values().stream()
+                .filter(own -> !own.owner.isEmpty() && !exists.test(own.owner))
+                .toList()
+                .forEach(this::remove);
+    }
+
+    /// The sessions of all owners, in the order of their names.
     public List<Frozen> freeze() {
-        return byName.sequencedEntrySet().stream()
-                .map(entry -> entry.getValue().freeze(entry.getKey()))
-                .toList();
+        return owners.values().stream().map(OwnerSessions::freeze).toList();
     }
 
     /// Replaces all sessions by `frozen`.
     public void restore(List<Frozen> frozen) {
-        byName.clear();
-        answerBytes = 0;
-        digest = 0;
-        for (var each : frozen) {
-            var session = new Session(each.name());
-            byName.put(each.name(), session);
-            session.floor = each.floor();
-            each.answers().forEach(session::remember);
-        }
+        List.copyOf(owners.values()).forEach(this::remove);
+        frozen.forEach(each -> add(new OwnerSessions(each)));
     }
 
-    /// A digest of the remembered answers. Costs nothing.
+    /// A digest of the remembered responses. Costs nothing.
     public long digest() {
         return digest;
     }
 
     public void digest(StateChecksum digest) {
-        digest.number(byName.size());
-        byName.sequencedEntrySet()
-                .forEach(entry -> {
-                    digest.bytes(entry.getKey());
-                    entry.getValue().digest(digest);
+        digest.number(owners.size());
+        for (var own : freeze()) {
+            digest.bytes(Bytes.of(own.owner()));
+            digest(digest, own.evicted());
+            digest.number(own.tombstones().size());
+            own.tombstones().forEach(digest::bytes);
+            digest.number(own.sessions().size());
+            own.sessions().forEach(session -> digest(digest, session));
+        }
+    }
+
+    private static void digest(StateChecksum digest, SessionState.Frozen session) {
+        digest.bytes(session.name());
+        digest(digest, session.beforeOpening());
+        digest.number(session.writes().lastRevision());
+        digest.number(session.writes().needsTombstone() ? 1 : 0);
+        digest.number(session.floor());
+        digest.number(session.responses().size());
+        session.responses()
+                .forEach((serial, response) -> {
+                    digest.number(serial);
+                    digest.result(response);
                 });
     }
 
-    private void makeRoom(Session inUse) {
-        while (byName.size() > limits.sessionsMax()
-                || (answerBytes > limits.answerBytesMax() && byName.size() > 1)) {
-            var quietest = byName.pollFirstEntry();
-            quietest.getValue().forgetBelow(Long.MAX_VALUE);
-        }
-        while (inUse.answers.size() > limits.answersMax()
-                || (answerBytes > limits.answerBytesMax() && inUse.answers.size() > 1)) {
-            inUse.forgetBelow(inUse.answers.firstKey() + 1);
-        }
+    private static void digest(StateChecksum digest, SessionState.Evicted evicted) {
+        digest.number(evicted.revision());
+        digest.number(evicted.hasLostTombstones() ? 1 : 0);
     }
 
-    private final class Session {
-        final Bytes name;
+    /// Something that all owners share, and the owners ranked by how much of it they hold.
+    private static final class Pool {
+        final long limit;
+        final Consumer<OwnerSessions> eviction;
+        final NavigableSet<OwnerSessions> holders;
+        long total;
+        private final ToLongFunction<OwnerSessions> held;
 
-        /// All answers below this serial are forgotten.
-        long floor;
-
-        final TreeMap<Long, KvResult> answers = new TreeMap<>();
-
-        Session(Bytes name) {
-            this.name = name;
+        Pool(long limit, ToLongFunction<OwnerSessions> held, Consumer<OwnerSessions> eviction) {
+            this.limit = limit;
+            this.held = held;
+            this.eviction = eviction;
+            this.holders =
+                    new TreeSet<>(Comparator.comparingLong(held).thenComparing(own -> own.owner));
         }
 
-        void remember(long serial, KvResult answer) {
-            digest += StateHash.of(name, serial, answer);
-            answers.put(serial, answer);
-            answerBytes += ResultSize.of(answer);
+        void add(OwnerSessions own) {
+            holders.add(own);
+            total += held.applyAsLong(own);
         }
 
-        void forgetBelow(long serial) {
-            floor = Math.max(floor, serial);
-            while (!answers.isEmpty() && answers.firstKey() < floor) {
-                var forgotten = answers.pollFirstEntry();
-                digest -= StateHash.of(name, forgotten.getKey(), forgotten.getValue());
-                answerBytes -= ResultSize.of(forgotten.getValue());
-            }
-        }
-
-        Frozen freeze(Bytes name) {
-            return new Frozen(name, floor, new TreeMap<>(answers));
-        }
-
-        void digest(StateChecksum digest) {
-            digest.number(floor);
-            digest.number(answers.size());
-            answers.forEach((serial, answer) -> {
-                digest.number(serial);
-                digest.result(answer);
-            });
+        void remove(OwnerSessions own) {
+            holders.remove(own);
+            total -= held.applyAsLong(own);
         }
     }
 }

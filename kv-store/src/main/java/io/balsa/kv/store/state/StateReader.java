@@ -1,5 +1,6 @@
 package io.balsa.kv.store.state;
 
+import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.AuthResult;
@@ -17,6 +18,7 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
 
 import org.jspecify.annotations.Nullable;
@@ -119,17 +121,37 @@ final class StateReader {
     }
 
     private List<Sessions.Frozen> sessions() throws IOException {
-        var sessions = new ArrayList<Sessions.Frozen>();
+        var owners = new ArrayList<Sessions.Frozen>();
         for (var left = in.readCount(); left > 0; left--) {
-            var name = in.readBytes();
-            var floor = in.readLong();
-            var answers = new TreeMap<Long, KvResult>();
+            var owner = in.readBytes().text();
+            var evicted = evicted();
+            var tombstones = new ArrayList<Bytes>();
             for (var more = in.readCount(); more > 0; more--) {
-                answers.put(in.readLong(), result());
+                tombstones.add(in.readBytes());
             }
-            sessions.add(new Sessions.Frozen(name, floor, answers));
+            var sessions = new ArrayList<SessionState.Frozen>();
+            for (var more = in.readCount(); more > 0; more--) {
+                sessions.add(session());
+            }
+            owners.add(new Sessions.Frozen(owner, evicted, tombstones, sessions));
         }
-        return sessions;
+        return owners;
+    }
+
+    private SessionState.Frozen session() throws IOException {
+        var name = in.readBytes();
+        var evicted = evicted();
+        var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
+        var floor = in.readLong();
+        var responses = new TreeMap<Long, KvResult>();
+        for (var left = in.readCount(); left > 0; left--) {
+            responses.put(in.readLong(), result());
+        }
+        return new SessionState.Frozen(name, evicted, writes, floor, responses);
+    }
+
+    private SessionState.Evicted evicted() throws IOException {
+        return new SessionState.Evicted(in.readLong(), in.readBoolean());
     }
 
     private List<Lease> leases() throws IOException {

@@ -14,6 +14,7 @@ import io.balsa.kv.store.KvResult.SettingResult;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.mvcc.MvccStore.Source;
+import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
 
 import java.io.DataOutputStream;
@@ -34,9 +35,13 @@ import java.util.List;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              groupVersion u32, refusesPuts u8, quota u64
-///              sessions u32, each: name, floor u64, answers u32, each: serial u64, result
+///              owners u32, each: name, evicted, tombstones u32, each: name
+///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
 ///              users, roles: see [AuthStateFormat]
+///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
+///               responses u32, each: serial u64, result
+///     evicted = revision u64, hasLostTombstones u8
 ///     changes = what each change left of its key: 1 u8, pair; then 0 u8. Those of a state begin
 ///               with revision `changesFrom`, those of a delta after the one that it continues
 ///     pair = key, value, createRevision u64, modRevision u64, version u64, lease u64, place u32
@@ -94,8 +99,8 @@ final class StateWriter {
         }
         data.writeLong(header.quota());
         data.writeInt(header.sessions().size());
-        for (var session : header.sessions()) {
-            write(data, session);
+        for (var owner : header.sessions()) {
+            write(data, owner);
         }
         data.writeInt(header.leases().size());
         for (var lease : header.leases()) {
@@ -144,11 +149,34 @@ final class StateWriter {
         data.flush();
     }
 
-    private static void write(DataOutputStream data, Sessions.Frozen session) throws IOException {
+    private static void write(DataOutputStream data, Sessions.Frozen owner) throws IOException {
+        write(data, Bytes.of(owner.owner()));
+        write(data, owner.evicted());
+        data.writeInt(owner.tombstones().size());
+        for (var name : owner.tombstones()) {
+            write(data, name);
+        }
+        data.writeInt(owner.sessions().size());
+        for (var session : owner.sessions()) {
+            write(data, session);
+        }
+    }
+
+    private static void write(DataOutputStream data, SessionState.Evicted evicted)
+            throws IOException {
+        data.writeLong(evicted.revision());
+        data.writeBoolean(evicted.hasLostTombstones());
+    }
+
+    private static void write(DataOutputStream data, SessionState.Frozen session)
+            throws IOException {
         write(data, session.name());
+        write(data, session.beforeOpening());
+        data.writeLong(session.writes().lastRevision());
+        data.writeBoolean(session.writes().needsTombstone());
         data.writeLong(session.floor());
-        data.writeInt(session.answers().size());
-        for (var answer : session.answers().entrySet()) {
+        data.writeInt(session.responses().size());
+        for (var answer : session.responses().entrySet()) {
             data.writeLong(answer.getKey());
             write(data, answer.getValue());
         }

@@ -160,7 +160,8 @@ class CommandFormatTest {
                         "0105d804", // a compaction from before there was a history
                         "028501027302000102", // a compaction in a session
                         "020400026b0276", // a query, which is no command
-                        "028102027302000100026b0276"); // an unknown flag of a session
+                        "02810202730200000100026b0276", // a seen revision 0
+                        "028104027302000100026b0276"); // an unknown flag of a session
         for (var each : refused) {
             assertThatThrownBy(() -> read(each))
                     .as(each)

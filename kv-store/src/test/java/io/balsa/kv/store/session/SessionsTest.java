@@ -93,24 +93,6 @@ class SessionsTest {
     }
 
     @Test
-    void ofTooManyBytesTheOtherSessionsAreForgottenFirst() {
-        var tight = new LoggedStore(new SessionLimits(100, 100, 1_000));
-        tight.put("k", "x".repeat(400));
-        tight.apply(keepValue(), new SessionSerial(Bytes.of("a"), 1, true, 0));
-        tight.apply(keepValue(), new SessionSerial(Bytes.of("b"), 1, true, 0));
-        tight.apply(keepValue(), new SessionSerial(Bytes.of("b"), 2, true, 0));
-        tight.apply(keepValue(), new SessionSerial(Bytes.of("b"), 3, true, 0));
-        var revision = tight.store.revision();
-
-        assertThat(tight.apply(keepValue(), new SessionSerial(Bytes.of("a"), 2, false, 0)))
-                .isEqualTo(new Rejected(revision, Problem.SESSION_UNKNOWN));
-        assertThat(tight.apply(keepValue(), new SessionSerial(Bytes.of("b"), 2, false, 0)))
-                .isEqualTo(new Rejected(revision, Problem.SERIAL_FORGOTTEN));
-        tight.apply(keepValue(), new SessionSerial(Bytes.of("b"), 3, false, 0));
-        assertThat(tight.store.revision()).isEqualTo(revision);
-    }
-
-    @Test
     void aSessionThatNobodyOpenedIsUnknown() {
         assertThat(send("a", 1, false, 0)).isEqualTo(refused(Problem.SESSION_UNKNOWN));
         assertThat(store.store.revision()).isEqualTo(1);
@@ -120,6 +102,7 @@ class SessionsTest {
     void aSessionNeedsANameOfBoundedLengthAndSerialsThatAreNotNegative() {
         assertThat(put("", 1)).isEqualTo(refused(Problem.BAD_SESSION));
         assertThat(put("x".repeat(65), 1)).isEqualTo(refused(Problem.BAD_SESSION));
+        assertThat(put("a", Long.MAX_VALUE)).isEqualTo(refused(Problem.BAD_SESSION));
         assertThat(put("a", -1)).isEqualTo(refused(Problem.BAD_SESSION));
         assertThat(store.store.revision()).isEqualTo(1);
     }
@@ -144,9 +127,5 @@ class SessionsTest {
 
     private Rejected refused(Problem problem) {
         return new Rejected(store.store.revision(), problem);
-    }
-
-    private static Put keepValue() {
-        return new Put(Bytes.of("k"), null, true);
     }
 }

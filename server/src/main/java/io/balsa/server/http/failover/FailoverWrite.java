@@ -56,7 +56,8 @@ final class FailoverWrite implements HttpHandler {
                 fields.bytes("session"),
                 fields.number("serial"),
                 fields.flag("opens", true),
-                fields.number("answered_below", 0));
+                fields.number("answered_below", 0),
+                fields.number("seen_revision", 0));
     }
 
     private static HttpResponse form(KvResult result) {

@@ -1,0 +1,159 @@
+package io.balsa.kv.store.session;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.mvcc.StateHash;
+import io.balsa.kv.store.session.SessionState.Evicted;
+import io.balsa.kv.store.session.SessionState.Writes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/// The sessions of one user, and what is left of those that were evicted.
+final class OwnerSessions {
+    final String owner;
+    private final Bytes ownerBytes;
+
+    // These three are ordered from the least to the most recently used.
+    private final SequencedMap<Bytes, SessionState> sessions = new LinkedHashMap<>();
+    private final SequencedSet<SessionState> withResponses = new LinkedHashSet<>();
+    private final SequencedSet<Bytes> tombstones = new LinkedHashSet<>();
+
+    private Evicted evicted = Evicted.NOTHING;
+    private long responseBytes;
+    private long digest;
+
+    OwnerSessions(String owner) {
+        this.owner = owner;
+        this.ownerBytes = Bytes.of(owner);
+    }
+
+    OwnerSessions(Sessions.Frozen frozen) {
+        this(frozen.owner());
+        evicted = frozen.evicted();
+        tombstones.addAll(frozen.tombstones());
+        for (var each : frozen.sessions()) {
+            var session = new SessionState(each.name(), each.beforeOpening());
+            session.writes = each.writes();
+            session.floor = each.floor();
+            sessions.put(session.name, session);
+            each.responses().forEach((serial, response) -> remember(session, serial, response));
+        }
+    }
+
+    Sessions.Frozen freeze() {
+        var frozen = sessions.values().stream().map(SessionState::freeze).toList();
+        return new Sessions.Frozen(owner, evicted, List.copyOf(tombstones), frozen);
+    }
+
+    long sessionCount() {
+        return sessions.size();
+    }
+
+    long tombstoneCount() {
+        return tombstones.size();
+    }
+
+    long responseBytes() {
+        return responseBytes;
+    }
+
+    long digest() {
+        return digest;
+    }
+
+    /// The response that is remembered for a command, or null.
+    @Nullable KvResult response(SessionSerial serial) {
+        var session = sessions.get(serial.session());
+        return session == null ? null : session.responses.get(serial.serial());
+    }
+
+    /// Why a command without a remembered response must not be applied, or null.
+    @Nullable Problem problem(SessionSerial serial, boolean isWrite) {
+        var session = sessions.get(serial.session());
+        if (session == null && (!serial.opens() || tombstones.contains(serial.session()))) {
+            return Problem.SESSION_UNKNOWN;
+        }
+        if (session != null && serial.serial() < session.floor) {
+            return Problem.SERIAL_FORGOTTEN;
+        }
+        if (!isWrite) {
+            return null;
+        }
+        var before = session == null ? evicted : session.beforeOpening;
+        if (serial.seenRevision() == 0) {
+            return before.hasLostTombstones() ? Problem.SESSION_NEEDS_REVISION : null;
+        }
+        return serial.seenRevision() < before.revision() ? Problem.SESSION_UNKNOWN : null;
+    }
+
+    /// Opens a session or makes it the most recently used, and forgets what its client has
+    /// received.
+    SessionState use(SessionSerial serial) {
+        var session =
+                sessions.computeIfAbsent(serial.session(), name -> new SessionState(name, evicted));
+        sessions.putLast(session.name, session);
+        forgetBelow(session, Math.min(serial.answeredBelow(), serial.serial()));
+        if (!session.responses.isEmpty()) {
+            withResponses.addLast(session);
+        }
+        return session;
+    }
+
+    void recordWrite(SessionState session, SessionSerial serial, long revision) {
+        var needsTombstone = session.writes.needsTombstone() || serial.seenRevision() == 0;
+        session.writes = new Writes(revision, needsTombstone);
+    }
+
+    void remember(SessionState session, long serial, KvResult response) {
+        session.responses.put(serial, response);
+        withResponses.addLast(session);
+        responseBytes += ResultSize.of(response);
+        digest += hash(session, serial, response);
+    }
+
+    /// Raises the floor of a session.
+    void forgetBelow(SessionState session, long serial) {
+        session.floor = Math.max(session.floor, serial);
+        while (!session.responses.isEmpty() && session.responses.firstKey() < session.floor) {
+            var forgotten = session.responses.pollFirstEntry();
+            responseBytes -= ResultSize.of(forgotten.getValue());
+            digest -= hash(session, forgotten.getKey(), forgotten.getValue());
+        }
+        if (session.responses.isEmpty()) {
+            withResponses.remove(session);
+        }
+    }
+
+    private long hash(SessionState session, long serial, KvResult response) {
+        return StateHash.of(ownerBytes, StateHash.of(session.name, serial, response), response);
+    }
+
+    /// Forgets the first response of the least recently used session that has one.
+    void evictResponse() {
+        var session = withResponses.getFirst();
+        forgetBelow(session, session.responses.firstKey() + 1);
+    }
+
+    void evictSession() {
+        var session = sessions.pollFirstEntry().getValue();
+        forgetBelow(session, Long.MAX_VALUE);
+        var revision = Math.max(evicted.revision(), session.writes.lastRevision());
+        evicted = new Evicted(revision, evicted.hasLostTombstones());
+        if (session.writes.needsTombstone()) {
+            tombstones.add(session.name);
+        }
+    }
+
+    void evictTombstone() {
+        tombstones.removeFirst();
+        evicted = new Evicted(evicted.revision(), true);
+    }
+}

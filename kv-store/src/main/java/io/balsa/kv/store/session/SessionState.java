@@ -1,0 +1,54 @@
+package io.balsa.kv.store.session;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KvResult;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The state of one session. Only its [OwnerSessions] changes it.
+public final class SessionState {
+    /// What the store had evicted of an owner's sessions at some moment.
+    ///
+    /// @param revision no evicted session had a write after this revision
+    /// @param hasLostTombstones the names of some evicted sessions are no longer known
+    public record Evicted(long revision, boolean hasLostTombstones) {
+        static final Evicted NOTHING = new Evicted(0, false);
+    }
+
+    /// What an eviction has to keep of a session's writes.
+    ///
+    /// @param lastRevision the store's revision after the last write
+    /// @param needsTombstone one of them had no `seenRevision`
+    public record Writes(long lastRevision, boolean needsTombstone) {
+        static final Writes NONE = new Writes(0, false);
+    }
+
+    /// A session as it was at one moment.
+    public record Frozen(
+            Bytes name,
+            Evicted beforeOpening,
+            Writes writes,
+            long floor,
+            SortedMap<Long, KvResult> responses) {}
+
+    final Bytes name;
+
+    /// An earlier session of the same name may be among these.
+    final Evicted beforeOpening;
+
+    final TreeMap<Long, KvResult> responses = new TreeMap<>();
+    Writes writes = Writes.NONE;
+
+    /// All responses below this serial are forgotten.
+    long floor;
+
+    SessionState(Bytes name, Evicted beforeOpening) {
+        this.name = name;
+        this.beforeOpening = beforeOpening;
+    }
+
+    Frozen freeze() {
+        return new Frozen(name, beforeOpening, writes, floor, new TreeMap<>(responses));
+    }
+}

@@ -1,0 +1,163 @@
+package io.balsa.kv.store.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.Command.ByUser;
+import io.balsa.kv.store.Command.ChangeAuth;
+import io.balsa.kv.store.Command.Execute;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.PutResult;
+import io.balsa.kv.store.KvResult.Rejected;
+import io.balsa.kv.store.LoggedStore;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.Operation.Put;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.SessionLimits;
+import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.kv.store.command.CommandFormat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.SplittableRandom;
+
+class SessionEvictionTest {
+    private static final Put PUT = new Put(Bytes.of("k"), Bytes.of("v"), false);
+    private static final Put READS_LARGE = new Put(Bytes.of("large"), null, true);
+    private static final Operation NOTHING = new Operation.Txn(List.of(), List.of(), List.of());
+
+    private final LoggedStore store = new LoggedStore(new SessionLimits(4, 100, 2_000));
+
+    @Test
+    void usersWhoChooseTheSameNameHaveSeparateSessions() {
+        assertThat(apply(opening("alice", "s", PUT))).isNotEqualTo(apply(opening("bob", "s", PUT)));
+    }
+
+    @Test
+    void oneUsersLargeResponsesAndManySessionsEvictNothingOfAnother() {
+        store.put("large", "x".repeat(1_500));
+        var write = opening("alice", "s", PUT);
+        var first = apply(write);
+
+        for (var i = 0; i < 100; i++) {
+            apply(opening("mallory", "s" + i, READS_LARGE));
+        }
+
+        assertThat(apply(write)).isEqualTo(first);
+        assertThat(apply(opening("alice", "new", PUT))).isInstanceOf(PutResult.class);
+    }
+
+    @Test
+    void aResponseThatIsTooLargeIsForgottenAndEvictsNothing() {
+        store.put("large", "x".repeat(5_000));
+        var small = opening("", "small", PUT);
+        var first = apply(small);
+        var large = opening("", "large", READS_LARGE);
+
+        assertThat(apply(large)).isInstanceOf(PutResult.class);
+        assertRefused(large, Problem.SERIAL_FORGOTTEN);
+        assertThat(apply(small)).isEqualTo(first);
+    }
+
+    @Test
+    void aWriteThatOpensAnEvictedSessionIsRefusedEvenAfterItsTombstoneIsGone() {
+        var write = opening("", "s", PUT);
+        apply(write);
+
+        for (var i = 0; i < 4; i++) {
+            apply(opening("", "a" + i, PUT));
+        }
+        assertRefused(write, Problem.SESSION_UNKNOWN);
+
+        for (var i = 0; i < 4; i++) {
+            apply(opening("", "b" + i, PUT));
+        }
+        assertRefused(write, Problem.SESSION_NEEDS_REVISION);
+        var proven = new SessionSerial(Bytes.of("new"), 0, true, 0, store.store.revision());
+        assertThat(apply(command("", PUT, proven))).isInstanceOf(PutResult.class);
+    }
+
+    @Test
+    void aLateCopyOfTheOpeningDoesNotLetAWriteBeAppliedAgain() {
+        var write = openAndWrite("s");
+        for (var i = 0; i < 10; i++) {
+            openAndWrite("other" + i);
+        }
+
+        apply(opening("", "s", NOTHING));
+
+        assertRefused(write, Problem.SESSION_UNKNOWN);
+    }
+
+    @Test
+    void newSessionsKeepWorkingHoweverManyWereEvicted() {
+        for (var i = 0; i < 1_000; i++) {
+            openAndWrite("s" + i);
+        }
+
+        assertThat(apply(opening("", "without a revision", PUT))).isInstanceOf(PutResult.class);
+    }
+
+    @Test
+    void aNewUserOfTheSameNameDoesNotGetTheResponsesOfADeletedOne() {
+        var add = new ChangeAuth(new AuthChange.AddUser("alice", ""));
+        apply(add);
+        var first = apply(opening("alice", "s", PUT));
+
+        apply(new ChangeAuth(new AuthChange.DeleteUser("alice")));
+        apply(add);
+
+        assertThat(apply(opening("alice", "s", PUT))).isNotEqualTo(first);
+    }
+
+    @Test
+    void noWriteIsAppliedTwiceWhateverIsSentAgain() {
+        var random = new SplittableRandom(1);
+        var sent = new ArrayList<Command>();
+        var applied = new HashSet<Command>();
+        for (var i = 0; i < 5_000; i++) {
+            var name = Bytes.of("s" + random.nextInt(i / 10, i / 10 + 5));
+            var seen = random.nextBoolean() ? 0 : store.store.revision();
+            var serial = new SessionSerial(name, i, random.nextBoolean(), 0, seen);
+            sent.add(command("u" + random.nextInt(3), i % 4 == 0 ? NOTHING : PUT, serial));
+            for (var command : List.of(sent.getLast(), sent.get(random.nextInt(sent.size())))) {
+                var before = store.store.revision();
+                apply(command);
+                assertThat(store.store.revision() == before || applied.add(command)).isTrue();
+            }
+        }
+        assertThat(applied).hasSizeGreaterThan(500);
+    }
+
+    /// Does what the Java client does, and returns the write.
+    private Command openAndWrite(String session) {
+        var seen = apply(opening("", session, NOTHING)).revision();
+        var write = command("", PUT, new SessionSerial(Bytes.of(session), 1, false, 1, seen));
+        assertThat(apply(write)).isInstanceOf(PutResult.class);
+        return write;
+    }
+
+    private void assertRefused(Command command, Problem problem) {
+        var revision = store.store.revision();
+        assertThat(apply(command)).isEqualTo(new Rejected(revision, problem));
+    }
+
+    private KvResult apply(Command command) {
+        return store.apply(CommandFormat.encode(command));
+    }
+
+    private static Command opening(String user, String session, Operation operation) {
+        return command(user, operation, new SessionSerial(Bytes.of(session), 0, true, 0));
+    }
+
+    private static Command command(String user, Operation operation, SessionSerial serial) {
+        var execute = new Execute(operation, serial, WorkLimits.DEFAULT);
+        return user.isEmpty() ? execute : new ByUser(user, execute);
+    }
+}
