@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.TestMembers;
@@ -15,6 +20,8 @@ import io.balsa.wire.etcd.PutRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +29,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
+@Isolated("it reads the log")
 class ScheduledBackupsTest {
     private static final Instant TEN = Instant.parse("2026-12-20T10:00:00Z");
 
@@ -49,6 +58,37 @@ class ScheduledBackupsTest {
 
         assertThat(backups()).hasSizeBetween(1, 3);
         assertThat(other).exists();
+    }
+
+    /// An empty member cannot tell whether it is new or was wiped.
+    @Test
+    void savesNothingAtAnEmptyMemberThatNoLeaderHasBroughtUpToDate() throws Exception {
+        var warnings = new CopyOnWriteArrayList<String>();
+        var appender =
+                new AppenderBase<ILoggingEvent>() {
+                    @Override
+                    protected void append(ILoggingEvent event) {
+                        warnings.add(event.getFormattedMessage());
+                    }
+                };
+        var log = (Logger) LoggerFactory.getLogger(ScheduledBackups.class);
+        appender.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(appender);
+        try {
+            var settings = members.settingsOfThree().getLast();
+            settings.put("backup.dir", folder.toString());
+            members.start(settings);
+
+            var refusal = "no backup in " + folder;
+            TestMembers.await(() ->
+                    !backups().isEmpty()
+                            || warnings.stream().anyMatch(line -> line.contains(refusal)));
+        } finally {
+            log.detachAppender(appender);
+            log.setLevel(null);
+        }
+        assertThat(backups()).isEmpty();
     }
 
     private List<Path> backups() {
