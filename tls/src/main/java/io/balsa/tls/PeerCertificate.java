@@ -52,8 +52,9 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
         } catch (CertificateException invalid) {
             throw refused(
                     files,
-                    ("it does not verify against %s (%s). Use a certificate of an authority in that"
-                                    + " file, or first add its authority to that file on all members")
+                    ("it does not verify against %s (%s). Use a certificate of an authority in"
+                                    + " that file, or first add its authority to that file on all"
+                                    + " members")
                             .formatted(files.file(Part.AUTHORITIES), reason(invalid)),
                     invalid);
         }

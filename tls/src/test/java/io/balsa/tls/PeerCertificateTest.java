@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
+@Isolated("it reads the log")
 class PeerCertificateTest {
     @RegisterExtension final CapturedLog log = new CapturedLog(Credentials.class);
 
@@ -98,15 +100,12 @@ class PeerCertificateTest {
         new TlsFiles(files.own(), files.authorities()).check();
     }
 
-    /// The name tells these lines from those of tests that run at the same time.
     private Credentials open() throws TlsException {
-        return Credentials.unwatched(folder.toString(), files, Clock.systemUTC());
+        return Credentials.unwatched("a test", files, Clock.systemUTC());
     }
 
     private List<String> warnings() {
-        return log.all().stream()
-                .filter(line -> line.startsWith("WARN") && line.contains(folder.toString()))
-                .toList();
+        return log.all().stream().filter(line -> line.startsWith("WARN")).toList();
     }
 
     private static boolean reloads(Credentials credentials) {

@@ -138,14 +138,16 @@ class EtcdCommandTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void listensAtEachGivenAddressAndAtNoOther() throws Exception {
-        int port = FreePorts.choose(1).getFirst();
+        var port = FreePorts.one();
+        var urls =
+                "http://127.0.0.1:%d,http://127.0.0.2:%d,http://localhost:%d"
+                        .formatted(port, port, port);
         try (var member =
                 ServeProcess.of(
                         "etcd",
                         "--data-dir=" + folder.resolve("data"),
                         "--listen-peer-urls=http://127.0.0.1:0",
-                        "--listen-client-urls=http://127.0.0.1:%d,http://127.0.0.2:%d,http://localhost:%d"
-                                .formatted(port, port, port))) {
+                        "--listen-client-urls=" + urls)) {
             member.await("ready to serve client requests");
 
             assertThat(CliRunner.run("put", "-e", "127.0.0.1:" + port, "a", "b").exitCode())
