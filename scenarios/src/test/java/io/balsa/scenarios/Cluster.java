@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Three members as three processes, with clients that find the leader.
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
     private static final int MEMBERS = 3;
     private static final long CALL_SECONDS_MAX = 30;
 
@@ -37,9 +37,14 @@ final class Cluster implements AutoCloseable {
     /// @param transport the protocol between members
     /// @param told additional configuration of each member
     Cluster(String transport, Told told) throws IOException {
+        this(transport, told, MemberCommand.words());
+    }
+
+    /// Starts all members with the given command `balsa`.
+    public Cluster(String transport, Told told, List<String> balsa) throws IOException {
         layout = ClusterLayout.create(MEMBERS, transport);
         for (var id = 1; id <= MEMBERS; id++) {
-            members.add(layout.member(id, told.more(id, layout.home(id))));
+            members.add(layout.member(id, told.more(id, layout.home(id)), balsa));
         }
         for (var member : members) {
             member.start();
@@ -47,7 +52,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Additional configuration of a member.
-    interface Told {
+    public interface Told {
         /// In TOML, appended to its file.
         ///
         /// @param id of the member
@@ -65,7 +70,7 @@ final class Cluster implements AutoCloseable {
         return members.get((int) id - 1);
     }
 
-    List<MemberProcess> members() {
+    public List<MemberProcess> members() {
         return List.copyOf(members);
     }
 
@@ -86,7 +91,7 @@ final class Cluster implements AutoCloseable {
     /// Waits until one of `among` leads and the others of them agree.
     ///
     /// @return its id
-    long awaitLeader(List<MemberProcess> among) throws Exception {
+    public long awaitLeader(List<MemberProcess> among) throws Exception {
         return Polling.until("members agree on a leader", () -> agreedLeader(among));
     }
 
@@ -156,10 +161,15 @@ final class Cluster implements AutoCloseable {
                 .collect(toCollection(ArrayList::new));
     }
 
+    /// Keeps the data and logs of the members after [#close], and returns their directory.
+    public Path keep() {
+        isKept = true;
+        return layout.folder();
+    }
+
     /// The logs of all members. Also keeps their folder.
     String logs() throws IOException {
-        isKept = true;
-        var logs = new StringBuilder("kept in %s%n".formatted(layout.folder()));
+        var logs = new StringBuilder("kept in %s%n".formatted(keep()));
         for (var member : members) {
             logs.append("--- member %d%n%s".formatted(member.id(), member.log()));
         }

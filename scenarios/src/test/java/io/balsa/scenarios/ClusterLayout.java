@@ -33,10 +33,11 @@ record ClusterLayout(Path folder, String transport, List<Ports> ports) {
     /// Writes the configuration of a member, and returns its process.
     ///
     /// @param more additional configuration, in TOML
-    MemberProcess member(int id, String more) throws IOException {
+    /// @param balsa the command `balsa`, without arguments
+    MemberProcess member(int id, String more, List<String> balsa) throws IOException {
         var home = Files.createDirectories(home(id));
         Files.writeString(home.resolve("balsa.toml"), configuration(id, home) + more);
-        return new MemberProcess(id, ports.get(id - 1).client, home);
+        return new MemberProcess(id, ports.get(id - 1).client, home, balsa);
     }
 
     private String configuration(int id, Path home) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 ///
 /// A build has it in jars. Then one start is a trial, and what it loaded and linked is kept for the
 /// others (JEP 514), which take half of its processor time: these tests start some eighty members.
-final class MemberCommand {
+public final class MemberCommand {
     private static final Pattern CLIENT_ADDRESS = Pattern.compile("clients at ([0-9.:]+)");
 
     /// Without its end the others merely start more slowly.
@@ -45,7 +45,7 @@ final class MemberCommand {
     private MemberCommand() {}
 
     /// Up to and including the main class: what `balsa` is told comes behind it.
-    static List<String> words() {
+    public static List<String> words() {
         return COMMAND;
     }
 

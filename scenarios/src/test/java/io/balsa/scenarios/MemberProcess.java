@@ -21,23 +21,16 @@ public final class MemberProcess implements AutoCloseable {
     private final int id;
     private final int clientPort;
     private final Path folder;
-    private final List<String> within;
+    private final List<String> balsa;
     private @Nullable Process process;
 
-    /// A member in the normal network of this machine.
-    ///
-    /// @param folder contains `balsa.toml`; data and log are written next to it
-    MemberProcess(int id, int clientPort, Path folder) {
-        this(id, clientPort, folder, List.of());
-    }
-
     /// @param folder contains `balsa.toml`; the log is written next to it
-    /// @param within a command that runs the command after it in another environment
-    public MemberProcess(int id, int clientPort, Path folder, List<String> within) {
+    /// @param balsa the command `balsa`, without arguments
+    public MemberProcess(int id, int clientPort, Path folder, List<String> balsa) {
         this.id = id;
         this.clientPort = clientPort;
         this.folder = folder;
-        this.within = within;
+        this.balsa = balsa;
     }
 
     public int id() {
@@ -51,8 +44,7 @@ public final class MemberProcess implements AutoCloseable {
     /// Starts the process. Its log is appended to that of the last run. Its input is a pipe from
     /// this process, so that it ends when this process ends.
     public void start() throws IOException {
-        var command = new ArrayList<>(within);
-        command.addAll(MemberCommand.words());
+        var command = new ArrayList<>(balsa);
         command.addAll(
                 List.of(
                         "serve",

@@ -1,5 +1,6 @@
 package io.balsa.scenarios.chaos;
 
+import io.balsa.scenarios.MemberCommand;
 import io.balsa.scenarios.MemberProcess;
 
 import java.io.IOException;
@@ -58,12 +59,13 @@ final class MemberSlot {
 
     private MemberProcess newProcess() throws IOException {
         Files.writeString(home.resolve("balsa.toml"), configuration());
-        var prefix = new ArrayList<>(networks.within(number));
+        var command = new ArrayList<>(networks.within(number));
         if (usesRocksDb()) {
             // Otherwise each killed process leaves a copy of the native code behind.
-            prefix.addAll(List.of("env", "ROCKSDB_SHAREDLIB_DIR=" + home));
+            command.addAll(List.of("env", "ROCKSDB_SHAREDLIB_DIR=" + home));
         }
-        return new MemberProcess(id, CLIENT_PORT, home, prefix);
+        command.addAll(MemberCommand.words());
+        return new MemberProcess(id, CLIENT_PORT, home, command);
     }
 
     private String configuration() {
