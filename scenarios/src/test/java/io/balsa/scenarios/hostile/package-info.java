@@ -1,0 +1,10 @@
+/// One user attacks three real members in every known way at once, while another one holds a lock,
+/// renews leases, watches and writes. The honest user must not notice more than some latency.
+///
+/// Start with [Scenario], which runs the phases. [Attack] lists what the hostile user does, in a
+/// process of its own ([Attacker]); [HonestUser] records latencies and violations. Everything goes
+/// through the client port. `scripts/hostile-user.sh` runs it with a limit on the latency.
+@NullMarked
+package io.balsa.scenarios.hostile;
+
+import org.jspecify.annotations.NullMarked;
