@@ -37,6 +37,7 @@ final class Floods {
     private static final int TRANSACTIONS = 1_000;
     private static final int COMPARES = 128;
     private static final int WATCHES = 30_000;
+    private static final int WATCHED_KEYS = 50;
     private static final int UNKNOWN_BYTES = 2_000_000;
     private static final int UNREAD_RESPONSES = 600;
 
@@ -92,7 +93,7 @@ final class Floods {
                 member -> call(channels.get(member), KVGrpc.getTxnMethod(), request));
     }
 
-    /// Watches of different ranges that all contain one key, and writes to that key.
+    /// Watches of different ranges that all contain the same keys, and writes to those keys.
     static void overlappingWatches(AttackRun run) {
         var prefix = Dataset.HOSTILE_PREFIX + "watched/";
         var watches = new ArrayList<byte[]>();
@@ -110,12 +111,17 @@ final class Floods {
             run.hold();
             channel.shutdownNow();
         });
-        var put = Dataset.put(prefix + "z", "v").toByteArray();
+        var txn = TxnRequest.newBuilder();
+        for (var i = 0; i < WATCHED_KEYS; i++) {
+            txn.addSuccess(
+                    RequestOp.newBuilder().setRequestPut(Dataset.put(prefix + "z" + i, "v")));
+        }
+        var request = txn.build().toByteArray();
         var channels = run.connectToAll(token);
         run.repeat(
                 run.members(),
                 SHORT_PAUSE,
-                member -> call(channels.get(member), KVGrpc.getPutMethod(), put));
+                member -> call(channels.get(member), KVGrpc.getTxnMethod(), request));
     }
 
     /// Idempotent writes with a response of 1.2 MB, each in a new session. The 64 MiB that the
