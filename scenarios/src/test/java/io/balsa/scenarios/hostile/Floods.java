@@ -11,6 +11,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.v1.ExecuteRequest;
@@ -37,7 +38,7 @@ final class Floods {
     private static final int TRANSACTIONS = 1_000;
     private static final int COMPARES = 128;
     private static final int WATCHES = 30_000;
-    private static final int WATCHED_KEYS = 50;
+    private static final int WATCHED_KEYS = 128;
     private static final int UNKNOWN_BYTES = 2_000_000;
     private static final int UNREAD_RESPONSES = 600;
 
@@ -93,21 +94,18 @@ final class Floods {
                 member -> call(channels.get(member), KVGrpc.getTxnMethod(), request));
     }
 
-    /// Watches of different ranges that all contain the same keys, and writes to those keys.
+    /// Watches of different ranges that all contain the same keys, and writes to those keys. Half
+    /// of the watches filter out puts, so that flow control cannot slow down the work for them.
     static void overlappingWatches(AttackRun run) {
         var prefix = Dataset.HOSTILE_PREFIX + "watched/";
-        var watches = new ArrayList<byte[]>();
-        for (var i = 0; i < WATCHES; i++) {
-            var create =
-                    WatchCreateRequest.newBuilder()
-                            .setKey(bytes(prefix + i))
-                            .setRangeEnd(Rpc.prefixEnd(prefix));
-            watches.add(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
-        }
+        var streams =
+                List.of(watches(prefix, List.of(FilterType.NOPUT)), watches(prefix, List.of()));
         var token = run.token(User.HOSTILE);
         run.rotate(member -> {
             var channel = run.connect(member);
-            run.stream(Rpc.withToken(channel, token), WatchGrpc.getWatchMethod(), watches);
+            for (var watches : streams) {
+                run.stream(Rpc.withToken(channel, token), WatchGrpc.getWatchMethod(), watches);
+            }
             run.hold();
             channel.shutdownNow();
         });
@@ -190,6 +188,19 @@ final class Floods {
                 sockets.forEach(Floods::close);
             }
         });
+    }
+
+    private static List<byte[]> watches(String prefix, List<FilterType> filters) {
+        var create =
+                WatchCreateRequest.newBuilder()
+                        .setRangeEnd(Rpc.prefixEnd(prefix))
+                        .addAllFilters(filters);
+        var watches = new ArrayList<byte[]>();
+        for (var i = 0; i < WATCHES / 2; i++) {
+            create.setKey(bytes(prefix + i));
+            watches.add(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
+        }
+        return watches;
     }
 
     private static byte[] withUnknownFields(byte[] message) {
