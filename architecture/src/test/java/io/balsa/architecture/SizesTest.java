@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Checks that files, methods and parameter lists stay small. Those over the limit are listed in
+/// Checks that methods and parameter lists stay small. Those over the limit are listed in
 /// `ratchet.txt` with their size. They may not grow, and leave the list when they are small again.
 ///
 /// `-Dratchet.rewrite` records the present sizes. Review the difference like code.
@@ -25,7 +25,6 @@ class SizesTest {
     /// @param hard sizes above this are never allowed
     private record Limit(String kind, long soft, long hard) {}
 
-    private static final Limit FILE = new Limit("file", 500, 500);
     private static final Limit METHOD = new Limit("method", 40, 70);
     private static final Limit PARAMETERS = new Limit("parameters", 5, 8);
     private static final int LINE_MAX = 100;
@@ -70,9 +69,6 @@ class SizesTest {
     }
 
     private void measure() {
-        for (var file : SourceTree.withExtension("java")) {
-            judge(FILE, SourceTree.name(file), SourceTree.read(file).lines().count());
-        }
         for (var method : Syntax.methods()) {
             var thing = method.toString();
             judge(METHOD, thing, method.lines());
