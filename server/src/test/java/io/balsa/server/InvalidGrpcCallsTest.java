@@ -1,5 +1,7 @@
 package io.balsa.server;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,8 +62,9 @@ class InvalidGrpcCallsTest {
         var numbered = MetadataUtils.newAttachHeadersInterceptor(headers);
         var keys = KVGrpc.newBlockingStub(members.channel(members.alone()));
 
-        assertThatThrownBy(
-                        () -> keys.withInterceptors(numbered).put(PutRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                        keys.withInterceptors(numbered)
+                                .put(PutRequest.newBuilder().setKey(copyFromUtf8("a")).build()))
                 .hasMessageContaining("INVALID_ARGUMENT: balsa: the header balsa-once-bin");
     }
 

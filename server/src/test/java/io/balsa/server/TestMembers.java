@@ -1,9 +1,13 @@
 package io.balsa.server;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 
@@ -91,6 +95,19 @@ public final class TestMembers implements AfterEachCallback {
         servers.forEach(TestMembers::awaitLeader);
         await(() -> servers.stream().anyMatch(server -> server.state().countsOnAllVoters()));
         return servers;
+    }
+
+    /// A member of three that has caught up, and knows no leader because the other two have
+    /// stopped.
+    public Server withoutAQuorum() throws Exception {
+        var servers = three();
+        var last = servers.getLast();
+        var _ =
+                KVGrpc.newBlockingStub(channel(last))
+                        .range(RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build());
+        servers.subList(0, 2).forEach(Server::closeWithoutTransfer);
+        await(() -> last.state().leader() == null);
+        return last;
     }
 
     /// Three members that know each other and wait for somebody to create their group.

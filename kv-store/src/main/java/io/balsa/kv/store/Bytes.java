@@ -92,7 +92,12 @@ public final class Bytes implements Comparable<Bytes> {
 
     /// Are the bytes valid UTF-8 text?
     public boolean isText() {
-        return isFaithful(new String(bytes, UTF_8));
+        for (var each : bytes) {
+            if (each < 0) {
+                return isFaithful(new String(bytes, UTF_8));
+            }
+        }
+        return true;
     }
 
     /// The bytes as UTF-8.

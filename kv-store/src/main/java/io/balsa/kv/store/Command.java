@@ -1,6 +1,7 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.kv.store.auth.Principal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +58,11 @@ public sealed interface Command {
     /// Changes users and roles.
     record ChangeAuth(AuthChange change) implements Command {}
 
-    /// A command on behalf of a user. Without this, it is that of a client without a name.
+    /// A command on behalf of a principal, whose permission every member checks when it applies the
+    /// command. A command without this wrapper is anonymous.
     ///
-    /// @param user empty for the member itself
     /// @param command any other
-    record ByUser(String user, Command command) implements Command {}
+    record OnBehalfOf(Principal principal, Command command) implements Command {}
 
     /// The remaining time of a lease.
     ///

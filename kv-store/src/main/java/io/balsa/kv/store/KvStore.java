@@ -1,11 +1,11 @@
 package io.balsa.kv.store;
 
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.CheckpointLeases;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.Command.RenewLeases;
@@ -20,6 +20,7 @@ import io.balsa.kv.store.auth.AuthEdit;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.auth.Authorization;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.CommandFormat;
 import io.balsa.kv.store.command.CommandReader;
 import io.balsa.kv.store.command.CommandRules;
@@ -33,6 +34,7 @@ import io.balsa.kv.store.mvcc.OrderedStore;
 import io.balsa.kv.store.mvcc.QueryExecution;
 import io.balsa.kv.store.mvcc.StateChecksum;
 import io.balsa.kv.store.mvcc.StateHash;
+import io.balsa.kv.store.mvcc.WriteCheck;
 import io.balsa.kv.store.mvcc.WriteExecution;
 import io.balsa.kv.store.session.Sessions;
 import io.balsa.kv.store.state.StateDelta;
@@ -52,6 +54,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The replicated key-value store of one member.
 ///
@@ -134,19 +137,19 @@ public final class KvStore implements StateMachine<LazyResult> {
         } catch (MalformedCommandException malformed) {
             return new Rejected(revision(), malformed.problem());
         }
-        var wanted = known instanceof ByUser(_, var inner) ? inner : known;
-        var owner = known instanceof ByUser(var user, _) ? user : "";
-        var problem = authorization().problem(known);
+        var wanted = known instanceof OnBehalfOf(_, var inner) ? inner : known;
+        var principal = known instanceof OnBehalfOf(var named, _) ? named : Principal.ANONYMOUS;
+        var problem = authorization().check(principal, wanted);
         // These two are checked as they are carried out, so that nothing is done twice.
         if (problem == null && !(wanted instanceof Execute || wanted instanceof ChangeAuth)) {
-            problem = problem(owner, wanted);
+            problem = problem(principal, wanted);
         }
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
         var outcome =
                 switch (wanted) {
-                    case Execute execute -> execute(owner, execute, hasHistory);
+                    case Execute execute -> execute(sessionOwner(principal), execute, hasHistory);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
                     case RefusePuts(var isRefusing) -> refusePuts(isRefusing);
@@ -157,7 +160,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                     case RenewLeases(var leases) -> leaseCommands.renew(leases);
                     case CheckpointLeases(var leases) -> leaseCommands.checkpoint(leases);
                     case ChangeAuth(var change) -> changeAuth(change);
-                    case ByUser _ -> throw new IllegalStateException("that is a problem");
+                    case OnBehalfOf _ -> throw new IllegalStateException("that is a problem");
                 };
         if (!hasHistory) {
             store.forgetHistory();
@@ -168,9 +171,9 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// What the present state has against a command, or null. Changes nothing, and does not look at
     /// permissions. A command that a session of `owner` answers has no problem.
-    public @Nullable Problem problem(String owner, Command command) {
+    public @Nullable Problem problem(Principal principal, Command command) {
         return switch (command) {
-            case Execute execute when !sessions.isNew(owner, execute) -> null;
+            case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
             case Execute execute when !hasRoomFor(execute) -> Problem.STORE_FULL;
             case Execute execute -> execution(execute, true).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
@@ -180,14 +183,36 @@ public final class KvStore implements StateMachine<LazyResult> {
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
             case RefusePuts _ when version < 1 -> Problem.OLDER_MEMBERS;
             case ChangeAuth(var change) -> new AuthEdit(auth).carryOut(change);
-            case ByUser _ -> Problem.MALFORMED_COMMAND;
+            case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Compact _, GrantLease _, RevokeLease _, RefusePuts _ -> null;
             case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
         };
     }
 
+    /// See [WriteCheck#keysMax].
+    public long keysMax(Execute command, long newKeys) {
+        var check =
+                new WriteCheck(store.now(), _ -> true, command.limits(), readWeight(command), true);
+        return Math.min(
+                check.keysMax(command.operation(), newKeys), command.limits().transactionKeysMax());
+    }
+
+    /// Like [#problem], for a transaction that looks at many keys, on a frozen view, for any
+    /// thread. Cheap until it is called. It assumes that all leases exist.
+    public Supplier<@Nullable Problem> deferredProblem(Execute command) {
+        var check =
+                new WriteCheck(
+                        store.freeze(), _ -> true, command.limits(), readWeight(command), true);
+        return () -> check.problem(command.operation());
+    }
+
     private LazyResult execute(String owner, Execute command, boolean hasHistory) {
         return sessions.answer(owner, command, revision(), () -> carryOut(command, hasHistory));
+    }
+
+    /// Sessions belong to a user by name. All anonymous clients are one owner.
+    private static String sessionOwner(Principal principal) {
+        return principal instanceof Principal.User(var name, _) ? name : "";
     }
 
     private LazyResult carryOut(Execute command, boolean hasHistory) {
@@ -204,10 +229,13 @@ public final class KvStore implements StateMachine<LazyResult> {
         return !isFull || !command.operation().mayPut();
     }
 
-    /// The answer in a session is part of the state, so every member makes it, and pays for it.
     private WriteExecution execution(Execute command, boolean hasHistory) {
-        var readWeight = command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
-        return new WriteExecution(store, command.limits(), readWeight, hasHistory);
+        return new WriteExecution(store, command.limits(), readWeight(command), hasHistory);
+    }
+
+    /// The answer in a session is part of the state, so every member makes it, and pays for it.
+    private static int readWeight(Execute command) {
+        return command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
     }
 
     private KvResult compact(long revision) {
@@ -252,7 +280,9 @@ public final class KvStore implements StateMachine<LazyResult> {
             return new Rejected(revision(), problem);
         }
         setAuth(edit.result());
-        sessions.retainUsers(auth.users()::containsKey);
+        if (change instanceof AuthChange.DeleteUser(var name)) {
+            sessions.retainUsers(owner -> !owner.equals(name));
+        }
         return new AuthResult(revision());
     }
 
@@ -296,12 +326,12 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     @Override
     public void restore(InputStream in) throws IOException {
-        var header = StateRestoration.restore(in, store);
+        // Watches must not see the new changes with the old permissions.
+        var header = StateRestoration.restore(in, store, last -> setAuth(last.auth()));
         version = header.groupVersion();
         quota = header.quota();
         refusesPuts = header.refusesPuts();
         sessions.restore(header.sessions());
-        setAuth(header.auth());
         store.onView().run();
         compareWithQuota();
     }
@@ -364,6 +394,11 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// The answer to a query on the present state, computed now.
     public KvResult read(Operation query) {
         return read(query, WorkLimits.DEFAULT).result();
+    }
+
+    /// The latest key-values as they are now, for any thread. Cheap.
+    public OrderedPairs frozenPairs() {
+        return store.freeze().latest();
     }
 
     /// Passes the latest pairs of a range to `visitor` in order, for as long as it wants more.

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RevokeLease;
 import io.balsa.kv.store.KvResult.AuthResult;
 import io.balsa.kv.store.KvResult.Rejected;
@@ -29,6 +29,7 @@ import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
 import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.CommandFormat;
 
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ class AuthTest {
     }
 
     private @Nullable Problem changed(String user, AuthChange change) {
-        return problem(apply(new ByUser(user, new ChangeAuth(change))));
+        return problem(apply(new OnBehalfOf(new Principal.User(user), new ChangeAuth(change))));
     }
 
     private KvResult apply(Command command) {
@@ -90,12 +91,14 @@ class AuthTest {
     private @Nullable Problem asks(String user, Operation operation) {
         return problem(
                 operation.isReadOnly()
-                        ? store.store.authorization().problem(user, operation) == null
+                        ? store.store.authorization().check(new Principal.User(user), operation)
+                                        == null
                                 ? store.store.read(operation)
                                 : new Rejected(0, Problem.PERMISSION_DENIED)
                         : apply(
-                                new ByUser(
-                                        user, new Execute(operation, null, WorkLimits.DEFAULT))));
+                                new OnBehalfOf(
+                                        new Principal.User(user),
+                                        new Execute(operation, null, WorkLimits.DEFAULT))));
     }
 
     private static Operation operation(String kind, String key, String end) {
@@ -157,28 +160,35 @@ class AuthTest {
 
     @Test
     void onlyWhoMayWriteAllKeysOfALeaseMayEndItOrAddToIt() {
-        assertThat(problem(apply(new ByUser("bob", new GrantLease(7, 1_000))))).isNull();
+        assertThat(
+                        problem(
+                                apply(
+                                        new OnBehalfOf(
+                                                new Principal.User("bob"),
+                                                new GrantLease(7, 1_000)))))
+                .isNull();
         var foreign = new Put(Bytes.of("x"), Bytes.of("v"), 7L, false);
         assertThat(asks("root", foreign)).isNull();
 
         var own = new Put(Bytes.of("b"), Bytes.of("v"), 7L, false);
         assertThat(asks("ann", own)).isEqualTo(Problem.PERMISSION_DENIED);
-        assertThat(problem(apply(new ByUser("ann", new RevokeLease(7)))))
+        assertThat(problem(apply(new OnBehalfOf(new Principal.User("ann"), new RevokeLease(7)))))
                 .isEqualTo(Problem.PERMISSION_DENIED);
 
         assertThat(asks("root", operation("delete", "x", ""))).isNull();
         assertThat(asks("ann", own)).isNull();
-        assertThat(problem(apply(new ByUser("ann", new RevokeLease(7))))).isNull();
+        assertThat(problem(apply(new OnBehalfOf(new Principal.User("ann"), new RevokeLease(7)))))
+                .isNull();
     }
 
     @Test
     void onlyAdministratorsCompactAndChangeUsers() {
         for (var command : List.of(new Compact(1), new ChangeAuth(new AddRole("mine")))) {
-            assertThat(problem(apply(new ByUser("ann", command))))
+            assertThat(problem(apply(new OnBehalfOf(new Principal.User("ann"), command))))
                     .isEqualTo(Problem.PERMISSION_DENIED);
             assertThat(problem(apply(command))).isEqualTo(Problem.USER_EMPTY);
         }
-        assertThat(apply(new ByUser("", new ChangeAuth(new AddRole("mine")))))
+        assertThat(apply(new OnBehalfOf(Principal.CLUSTER, new ChangeAuth(new AddRole("mine")))))
                 .isInstanceOf(AuthResult.class);
     }
 
@@ -264,5 +274,38 @@ class AuthTest {
         assertThat(restored.auth().roles()).isEqualTo(store.store.auth().roles());
         assertThat(restored.auth().tokenKey()).isEqualTo(SECRET);
         assertThat(restored.auth().isEnabled()).isTrue();
+    }
+
+    /// A request may wait, and a stream stays open, while its user changes.
+    @Test
+    void aPrincipalIsVoidOnceItsPasswordIsNoLongerTheUsers() {
+        var changes =
+                List.<List<AuthChange>>of(
+                        List.of(new AuthChange.ChangePassword("ann", "other")),
+                        List.of(new AuthChange.RotateTokenKey(Bytes.of("another secret"))),
+                        List.of(
+                                new AuthChange.DeleteUser("ann"),
+                                new AuthChange.AddUser("ann", "")));
+        var lease = 0;
+        for (var steps : changes) {
+            var user = requireNonNull(store.store.auth().users().get("ann"));
+            var ann = new Principal.User("ann", user.passwordRevision());
+            assertThat(problem(apply(new OnBehalfOf(ann, new GrantLease(++lease, 1_000)))))
+                    .isNull();
+
+            steps.forEach(this::change);
+
+            assertThat(problem(apply(new OnBehalfOf(ann, new GrantLease(++lease, 1_000)))))
+                    .isEqualTo(Problem.INVALID_AUTH_TOKEN);
+        }
+    }
+
+    @Test
+    void onlyARotationReplacesTheTokenKey() {
+        change(new AuthChange.InitTokenKey(Bytes.of("late")));
+        assertThat(store.store.auth().tokenKey()).isEqualTo(SECRET);
+
+        change(new AuthChange.RotateTokenKey(Bytes.of("new")));
+        assertThat(store.store.auth().tokenKey()).isEqualTo(Bytes.of("new"));
     }
 }

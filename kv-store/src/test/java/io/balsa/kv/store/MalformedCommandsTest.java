@@ -2,7 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Command.ByUser;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.command.CommandReader;
@@ -133,7 +133,7 @@ class MalformedCommandsTest {
     private static boolean isOfNewerGroup(byte[] bytes) {
         try {
             var command = CommandReader.read(ByteBuffer.wrap(bytes));
-            var wanted = command instanceof ByUser(_, var byUser) ? byUser : command;
+            var wanted = command instanceof OnBehalfOf(_, var byUser) ? byUser : command;
             return wanted instanceof RaiseVersion(var version) && version > KvStore.VERSION;
         } catch (MalformedCommandException _) {
             return false;

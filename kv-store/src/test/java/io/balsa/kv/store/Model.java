@@ -3,12 +3,12 @@ package io.balsa.kv.store;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.CheckpointLeases;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.Command.Remaining;
@@ -123,7 +123,7 @@ final class Model {
                 times.forEach(this::checkpoint);
                 yield new LeaseResult(revision, List.of());
             }
-            case ChangeAuth _, ByUser _ ->
+            case ChangeAuth _, OnBehalfOf _ ->
                     throw new IllegalArgumentException("the model knows no users");
         };
     }

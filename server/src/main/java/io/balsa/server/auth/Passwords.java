@@ -1,13 +1,19 @@
 package io.balsa.server.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.admission.Claimant;
+import io.balsa.server.admission.FairQueue;
+import io.balsa.server.admission.Workers;
 
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
-import java.net.SocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -16,20 +22,41 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Hashes and checks passwords with Argon2id (RFC 9106).
+/// Hashes and checks passwords with Argon2id (RFC 9106). Thread-safe.
 ///
-/// Each takes tens of milliseconds and 19 MiB, so that nobody can try many passwords. One thread
-/// does it, so that no other request waits. Clients take turns: see [FairQueue].
+/// A hash takes tens of milliseconds and 19 MiB, which is what limits guessing. One thread computes
+/// them. Networks take turns on it, and one that has sent a wrong password pauses.
 ///
-/// A password that was right is known from then on, and right again at once: many clients log in
-/// anew for each stream, and must not wait for those who guess.
+/// Many clients log in again for each stream, and must not wait for those who guess. So a password
+/// that was right is remembered, and accepted at once. That shortcut would also tell a guesser at
+/// once that a password is wrong, whatever becomes of the request afterwards. So each miss closes
+/// the shortcut for that user name for a while. Attempts in that time wait in a queue of their own,
+/// with a longer pause. They delay no other user of their network.
 public final class Passwords implements AutoCloseable {
+    /// The pause of a network after a wrong password.
+    private static final long PAUSE_NANOS = MILLISECONDS.toNanos(200);
+
+    /// For how long a miss closes the shortcut, and the pause after a wrong password in that time.
+    static final long SUSPICION_NANOS = SECONDS.toNanos(2);
+
+    /// The logins of one network that may wait.
+    private static final int WAITING_MAX = 1_000;
+
+    /// Longer passwords are not looked at on the caller's thread.
+    private static final int SHORTCUT_CHARACTERS_MAX = 1_024;
+
     private static final int MEMORY_KIB = 19 << 10;
+    private static final int SPARE_BLOCKS = 8;
     private static final int ITERATIONS = 2;
     private static final int HASH_BYTES = 32;
     private static final int SALT_BYTES = 16;
@@ -51,17 +78,41 @@ public final class Passwords implements AutoCloseable {
     /// For digests of right passwords. It never leaves this process, nor do they.
     private final SecretKeySpec key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
 
-    /// The digests of right passwords, by the hashes that they fit.
-    private final Map<String, byte[]> known =
-            Collections.synchronizedMap(
-                    new LinkedHashMap<>(16, 0.75f, true) {
-                        @Override
-                        protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
-                            return size() > KNOWN_MAX;
-                        }
-                    });
+    /// The memory of the hashes, for as long as their thread exists. Garbage of that size would
+    /// keep the collector busy.
+    private static final ThreadLocal<Argon2BytesGenerator.BlockPool> MEMORY =
+            ThreadLocal.withInitial(
+                    () -> new Argon2BytesGenerator.FixedBlockPool(MEMORY_KIB + SPARE_BLOCKS));
 
-    private final FairQueue queue = new FairQueue("passwords");
+    /// The digests of passwords that were right, by their hashes.
+    private final Map<String, byte[]> remembered = Collections.synchronizedMap(recentlyUsed());
+
+    /// When the shortcut was last missed, by the hash code of the user name, which may be long.
+    /// Guarded by this.
+    private final Map<Integer, Long> misses = recentlyUsed();
+
+    private final ThreadPoolExecutor thread = Workers.threads("passwords-", 1);
+    private final FairQueue queue;
+    private final ScheduledExecutorService timer;
+    private final LongSupplier nanoClock;
+
+    /// @param timer runs short tasks
+    /// @param timeoutNanos how long a password may wait for its turn
+    public Passwords(ScheduledExecutorService timer, long timeoutNanos, LongSupplier nanoClock) {
+        this.queue =
+                new FairQueue(new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos), nanoClock);
+        this.timer = timer;
+        this.nanoClock = nanoClock;
+    }
+
+    private static <K, V> Map<K, V> recentlyUsed() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+                return size() > KNOWN_MAX;
+            }
+        };
+    }
 
     /// Can this be the hash of a password, as etcd makes it?
     public static boolean isHash(String text) {
@@ -69,46 +120,90 @@ public final class Passwords implements AutoCloseable {
     }
 
     /// The hash of a new password.
-    ///
-    /// @param client who asks; null if nobody knows
-    public CompletableFuture<String> hash(@Nullable SocketAddress client, String password) {
-        return queue.add(
-                client,
-                () -> {
-                    var salt = randomBytes(SALT_BYTES);
-                    var hash = argon2(password, salt, MEMORY_KIB, ITERATIONS);
-                    var text = Base64.getEncoder().withoutPadding();
-                    return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
-                            .formatted(
-                                    MEMORY_KIB,
-                                    ITERATIONS,
-                                    text.encodeToString(salt),
-                                    text.encodeToString(hash));
-                });
+    public CompletableFuture<String> hash(Claimant client, String password) {
+        return inTurn(client, () -> newHash(password), _ -> 0);
     }
 
-    /// Is this the password?
+    private String newHash(String password) {
+        var salt = randomBytes(SALT_BYTES);
+        var hash = argon2(password, salt, MEMORY_KIB, ITERATIONS);
+        var text = Base64.getEncoder().withoutPadding();
+        return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
+                .formatted(
+                        MEMORY_KIB,
+                        ITERATIONS,
+                        text.encodeToString(salt),
+                        text.encodeToString(hash));
+    }
+
+    /// Is this the password? Fails with a [io.balsa.server.group.RequestFailure] if it was not
+    /// checked.
     ///
-    /// @param client who asks; null if nobody knows
-    /// @param hash null if there is none: the answer is no, and takes as long
+    /// @param hash empty if there is none: the result is false, and takes as long
     public CompletableFuture<Boolean> check(
-            @Nullable SocketAddress client, String password, @Nullable String hash) {
-        if (hash == null) {
-            return queue.add(client, () -> fits(password, ""));
+            Claimant client, String user, String password, String hash) {
+        var digest = password.length() <= SHORTCUT_CHARACTERS_MAX ? digest(password) : null;
+        Supplier<Boolean> inFull = () -> isRight(password, hash);
+        return switch (shortcut(user, digest, hash)) {
+            case HIT -> completedFuture(true);
+            case MISS -> inTurn(client, inFull, isRight -> isRight ? 0 : PAUSE_NANOS);
+            case SUSPECT ->
+                    inTurn(
+                            new Claimant(
+                                    new Suspects(client.owner()),
+                                    client.connection(),
+                                    client.cancellation()),
+                            inFull,
+                            isRight -> isRight ? 0 : SUSPICION_NANOS);
+        };
+    }
+
+    private enum Shortcut {
+        HIT,
+        MISS,
+
+        /// The shortcut was closed, or was missed again soon after it had opened.
+        SUSPECT
+    }
+
+    /// The attempts of a network that are [Shortcut#SUSPECT].
+    private record Suspects(Object network) {}
+
+    private synchronized Shortcut shortcut(String user, byte @Nullable [] digest, String hash) {
+        var now = nanoClock.getAsLong();
+        var missedAt = misses.get(user.hashCode());
+        if (missedAt != null && now - missedAt < SUSPICION_NANOS) {
+            return Shortcut.SUSPECT;
         }
+        if (digest != null && MessageDigest.isEqual(digest, remembered.get(hash))) {
+            return Shortcut.HIT;
+        }
+        misses.put(user.hashCode(), now);
+        return missedAt != null && now - missedAt < 2 * SUSPICION_NANOS
+                ? Shortcut.SUSPECT
+                : Shortcut.MISS;
+    }
+
+    private boolean isRight(String password, String hash) {
         var digest = digest(password);
-        if (MessageDigest.isEqual(digest, known.get(hash))) {
-            return CompletableFuture.completedFuture(true);
+        var isRight = MessageDigest.isEqual(digest, remembered.get(hash)) || fits(password, hash);
+        if (isRight) {
+            remembered.put(hash, digest);
         }
-        return queue.add(
-                client,
-                () -> {
-                    var isRight = fits(password, hash);
-                    if (isRight) {
-                        known.put(hash, digest);
-                    }
-                    return isRight;
-                });
+        return isRight;
+    }
+
+    private <T> CompletableFuture<T> inTurn(
+            Claimant client, Supplier<T> task, ToLongFunction<T> pauseNanos) {
+        return queue.acquire(client, 1)
+                .thenCompose(permit ->
+                        CompletableFuture.supplyAsync(task, thread)
+                                .whenComplete((result, failure) ->
+                                        permit.releaseAfter(
+                                                failure == null
+                                                        ? pauseNanos.applyAsLong(result)
+                                                        : PAUSE_NANOS,
+                                                timer)));
     }
 
     private static boolean fits(String password, String hash) {
@@ -153,6 +248,7 @@ public final class Passwords implements AutoCloseable {
                         .withMemoryAsKB(memoryKib)
                         .withIterations(iterations)
                         .withParallelism(1)
+                        .withBlockPool(MEMORY.get())
                         .build());
         var hash = new byte[HASH_BYTES];
         generator.generateBytes(password.getBytes(UTF_8), hash);
@@ -161,6 +257,6 @@ public final class Passwords implements AutoCloseable {
 
     @Override
     public void close() {
-        queue.close();
+        thread.shutdownNow();
     }
 }

@@ -1,17 +1,22 @@
 package io.balsa.server.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.auth0.jwt.JWT;
 import com.auth0.jwt.algorithms.Algorithm;
-import com.auth0.jwt.exceptions.JWTVerificationException;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.User;
 
 import org.jspecify.annotations.Nullable;
 
+import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,6 +29,9 @@ public final class UserTokens {
     /// As in etcd.
     private static final Duration LIFE = Duration.ofMinutes(5);
 
+    private static final int KEY_BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     private static final String NAME = "username";
     private static final String REVISION = "revision";
 
@@ -34,8 +42,7 @@ public final class UserTokens {
     private final Clock clock;
 
     /// @param key with which the token was verified
-    /// @param revision of the password
-    private record Known(Bytes key, String user, long revision, long endMillis) {}
+    private record Known(Bytes key, Principal.User user, long endMillis) {}
 
     public UserTokens() {
         this(Clock.systemUTC());
@@ -45,7 +52,14 @@ public final class UserTokens {
         this.clock = clock;
     }
 
-    /// A new token for a user who has proved who he is.
+    /// A random key to sign tokens with.
+    public static Bytes newKey() {
+        var key = new byte[KEY_BYTES];
+        RANDOM.nextBytes(key);
+        return Bytes.owning(key);
+    }
+
+    /// A new token for a user who has proved to know the password. `state` must have a key.
     public String create(AuthState state, User user) {
         return JWT.create()
                 .withClaim(NAME, user.name())
@@ -56,7 +70,7 @@ public final class UserTokens {
 
     /// The user of a token. Null if the token was not made here or is over, or if the user was
     /// deleted or got another password since.
-    public @Nullable String user(AuthState state, String token) {
+    public Principal.@Nullable User user(AuthState state, String token) {
         var known = verified.get(token);
         if (known == null || !known.key.equals(state.tokenKey())) {
             known = verify(state, token);
@@ -65,30 +79,40 @@ public final class UserTokens {
             verified.remove(token);
             return null;
         }
-        var user = state.users().get(known.user);
-        return user != null && user.passwordRevision() == known.revision ? user.name() : null;
+        return state.isCurrent(known.user) ? known.user : null;
     }
 
     private @Nullable Known verify(AuthState state, String token) {
-        if (state.tokenKey().isEmpty()) {
+        if (state.tokenKey().isEmpty() || !isSigned(state, token)) {
             return null;
         }
         try {
             var content = JWT.require(algorithm(state)).build().verify(token);
-            var known =
-                    new Known(
-                            state.tokenKey(),
-                            content.getClaim(NAME).asString(),
-                            content.getClaim(REVISION).asLong(),
-                            content.getExpiresAtAsInstant().toEpochMilli());
+            var name = content.getClaim(NAME).asString();
+            var revision = content.getClaim(REVISION).asLong();
+            if (name == null || revision == null || revision == Principal.User.ANY_PASSWORD) {
+                return null;
+            }
+            var end = content.getExpiresAtAsInstant().toEpochMilli();
+            var known = new Known(state.tokenKey(), new Principal.User(name, revision), end);
             if (verified.size() >= REMEMBERED_MAX) {
                 verified.clear();
             }
             verified.put(token, known);
             return known;
-        } catch (JWTVerificationException _) {
+        } catch (RuntimeException _) {
+            // The library declares one exception, and throws others, too.
             return null;
         }
+    }
+
+    /// The library would parse the JSON of a token before it looks at the signature.
+    private static boolean isSigned(AuthState state, String token) {
+        var dot = token.lastIndexOf('.');
+        var signature = algorithm(state).sign(token.substring(0, Math.max(0, dot)).getBytes(UTF_8));
+        return MessageDigest.isEqual(
+                Base64.getUrlEncoder().withoutPadding().encode(signature),
+                token.substring(dot + 1).getBytes(UTF_8));
     }
 
     private static Algorithm algorithm(AuthState state) {

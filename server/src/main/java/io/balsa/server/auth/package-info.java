@@ -1,4 +1,6 @@
-/// Protects what changes the cluster. Start with [AdminGuard].
+/// Who a client is: passwords, tokens, certificates and the admin token.
+///
+/// Start with [Authenticator]. What a client may do is decided in `io.balsa.server.pipeline`.
 @NullMarked
 package io.balsa.server.auth;
 

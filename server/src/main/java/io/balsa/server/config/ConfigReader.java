@@ -24,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +36,8 @@ public final class ConfigReader {
 
     /// How a browser names a site.
     private static final Pattern ORIGIN = Pattern.compile("\\*|https?://[^/,\\s]+");
+
+    private static final Pattern HOST = Pattern.compile("\\*|(\\*\\.)?[a-z0-9_.-]+");
 
     private static final Address PEER_PORT = new Address("127.0.0.1", 2380);
     private static final Address CLIENT_PORT = new Address("127.0.0.1", 2379);
@@ -160,7 +163,8 @@ public final class ConfigReader {
                     "http.listen_addr must not be node.listen_addr: clients and members have a"
                             + " port each");
         }
-        return new Http(enabled, listen, corsOrigins(), additionalAddresses(listen));
+        return new Http(
+                enabled, listen, corsOrigins(), additionalAddresses(listen), allowedHosts());
     }
 
     private List<Address> additionalAddresses(Address listen) {
@@ -182,6 +186,23 @@ public final class ConfigReader {
             settings.complain(key, key + " needs one host and a fixed port in http.listen_addr");
         }
         return List.copyOf(addresses);
+    }
+
+    private Set<String> allowedHosts() {
+        var key = "http.allowed_hosts";
+        var hosts = new TreeSet<String>();
+        for (var given : settings.text(key, "").split(",", -1)) {
+            var host = given.strip().toLowerCase(Locale.ROOT);
+            if (HOST.matcher(host).matches()) {
+                hosts.add(host);
+            } else if (!host.isEmpty()) {
+                settings.complain(
+                        key,
+                        "%s has host names without a port, such as etcd.example.com or *.example.com, or *, not \"%s\""
+                                .formatted(key, host));
+            }
+        }
+        return hosts;
     }
 
     private Set<String> corsOrigins() {

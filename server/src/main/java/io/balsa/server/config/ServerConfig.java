@@ -70,8 +70,13 @@ public record ServerConfig(
     /// @param enabled serve HTTP/1.1 beside gRPC
     /// @param corsOrigins the sites whose web pages may use it; `*` for all
     /// @param additional further addresses at which it listens, with the port of `listen`
+    /// @param allowedHosts further host names under which plaintext HTTP is served
     public record Http(
-            boolean enabled, Address listen, Set<String> corsOrigins, List<Address> additional) {
+            boolean enabled,
+            Address listen,
+            Set<String> corsOrigins,
+            List<Address> additional,
+            Set<String> allowedHosts) {
         /// All addresses at which it listens.
         public List<Address> addresses() {
             return Stream.concat(Stream.of(listen), additional.stream()).toList();

@@ -1,16 +1,17 @@
 package io.balsa.server.etcd;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
-import io.balsa.kv.store.auth.Authorization;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
-import io.balsa.server.group.GroupAdministration;
+import io.balsa.server.binding.GrpcService;
 import io.balsa.server.group.GroupRequest;
 import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.group.Requirement;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.Member;
 import io.balsa.wire.etcd.MemberAddRequest;
@@ -24,8 +25,8 @@ import io.balsa.wire.etcd.MemberRemoveResponse;
 import io.balsa.wire.etcd.MemberUpdateRequest;
 import io.balsa.wire.etcd.MemberUpdateResponse;
 import io.balsa.wire.etcd.ResponseHeader;
+import io.grpc.BindableService;
 import io.grpc.StatusException;
-import io.grpc.stub.StreamObserver;
 
 import java.util.List;
 import java.util.Optional;
@@ -33,21 +34,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// etcd's membership service. Every member takes changes.
-public final class EtcdCluster extends ClusterGrpc.ClusterImplBase {
-    /// The full names of the methods that change nothing.
-    public static final Set<String> FREE =
-            Set.of(ClusterGrpc.getMemberListMethod().getFullMethodName());
-
+public final class EtcdCluster {
     private static final Pattern PEER_URL = Pattern.compile("https?://([^/]+)/?");
 
     private final ReplicatedStore store;
-    private final GroupAdministration group;
+    private final MembershipRequests changes;
     private final ResponseHeaders headers;
     private final Urls urls;
 
@@ -57,26 +53,29 @@ public final class EtcdCluster extends ClusterGrpc.ClusterImplBase {
     /// @param client returns a member's client URL, if this member knows it; called for each answer
     public record Urls(UnaryOperator<String> peer, Function<MemberId, Optional<String>> client) {}
 
-    /// The service for `group`, which replicates `store`.
     public EtcdCluster(
-            ReplicatedStore store, GroupAdministration group, ResponseHeaders headers, Urls urls) {
+            ReplicatedStore store, MembershipRequests changes, ResponseHeaders headers, Urls urls) {
         this.store = store;
-        this.group = group;
+        this.changes = changes;
         this.headers = headers;
         this.urls = urls;
     }
 
-    @Override
-    public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::knows))) {
-            return;
-        }
-        var consistency = request.getLinearizable() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-        MemberErrors.REPLIES.answer(client, () -> look(consistency), this::list);
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(
+                        pipeline, ClusterGrpc.getServiceDescriptor(), MemberErrors::exception)
+                .unary(ClusterGrpc.getMemberListMethod(), this::memberList)
+                .unary(ClusterGrpc.getMemberAddMethod(), this::memberAdd)
+                .unary(ClusterGrpc.getMemberRemoveMethod(), this::memberRemove)
+                .unary(ClusterGrpc.getMemberPromoteMethod(), this::memberPromote)
+                .unary(ClusterGrpc.getMemberUpdateMethod(), this::memberUpdate);
     }
 
-    private CompletableFuture<RaftState> look(Consistency consistency) {
-        return store.ask(_ -> store.state(), consistency);
+    private Request<MemberListResponse> memberList(MemberListRequest request) {
+        var consistency = request.getLinearizable() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
+        return Request.of(call ->
+                store.query(call, Requirement.USER, _ -> store.state(), consistency)
+                        .thenApplyAsync(this::list, call.executor()));
     }
 
     private MemberListResponse list(RaftState state) {
@@ -86,22 +85,16 @@ public final class EtcdCluster extends ClusterGrpc.ClusterImplBase {
                 .build();
     }
 
-    @Override
-    public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
-        MemberErrors.REPLIES.answer(client, () -> add(request), entry -> added(request, entry));
-    }
-
-    private CompletableFuture<MembershipEntry> add(MemberAddRequest request)
-            throws StatusException {
+    private Request<MemberAddResponse> memberAdd(MemberAddRequest request) throws StatusException {
         var address = address(request.getPeerURLsList());
-        return group.ask(new GroupRequest.AddNewMember(address, !request.getIsLearner()).always());
+        return changes.request(
+                        new GroupRequest.AddNewMember(address, !request.getIsLearner()).always())
+                .map(entry -> added(address, entry));
     }
 
-    private MemberAddResponse added(MemberAddRequest request, MembershipEntry entry)
-            throws StatusException {
+    private MemberAddResponse added(String address, MembershipEntry entry) {
         var membership = entry.membership();
         var answer = MemberAddResponse.newBuilder().setHeader(header());
-        var address = address(request.getPeerURLsList());
         membership
                 .addresses()
                 .forEach((id, known) -> {
@@ -112,74 +105,60 @@ public final class EtcdCluster extends ClusterGrpc.ClusterImplBase {
         return answer.addAllMembers(members(membership)).build();
     }
 
-    @Override
-    public void memberRemove(
-            MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
-        MemberErrors.REPLIES.answer(
-                client,
-                () -> change(request.getID(), GroupRequest.Remove::new),
-                entry ->
+    private Request<MemberRemoveResponse> memberRemove(MemberRemoveRequest request)
+            throws StatusException {
+        return change(request.getID(), GroupRequest.Remove::new)
+                .map(entry ->
                         MemberRemoveResponse.newBuilder()
                                 .setHeader(header())
                                 .addAllMembers(members(entry.membership()))
                                 .build());
     }
 
-    @Override
-    public void memberPromote(
-            MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
-        MemberErrors.REPLIES.answer(
-                client,
-                () -> change(request.getID(), GroupRequest.Promote::new),
-                entry ->
+    private Request<MemberPromoteResponse> memberPromote(MemberPromoteRequest request)
+            throws StatusException {
+        return change(request.getID(), GroupRequest.Promote::new)
+                .map(entry ->
                         MemberPromoteResponse.newBuilder()
                                 .setHeader(header())
                                 .addAllMembers(members(entry.membership()))
                                 .build());
     }
 
-    /// Changes a member that the group has now. In etcd it is an error to remove a member or to
+    /// Changes a member that the cluster has now. In etcd it is an error to remove a member or to
     /// promote a learner again.
-    private CompletableFuture<MembershipEntry> change(
+    private Request<MembershipEntry> change(
             long number, Function<SortedSet<MemberId>, GroupRequest> change)
             throws StatusException {
         var id = id(number);
-        var request = change.apply(new TreeSet<>(Set.of(id)));
-        return look(Consistency.LINEARIZABLE)
-                .thenCompose(state -> {
-                    var membership = state.membership();
-                    if (!membership.members().contains(id)) {
-                        return failedFuture(EtcdErrors.MEMBER_NOT_FOUND.asException());
-                    }
-                    if (request instanceof GroupRequest.Promote && membership.isVoter(id)) {
-                        return failedFuture(MemberErrors.NOT_A_LEARNER.asException());
-                    }
-                    return group.ask(new GroupRequest.AtOnce(request).always());
-                });
+        var wanted = change.apply(new TreeSet<>(Set.of(id)));
+        var request = changes.request(new GroupRequest.AtOnce(wanted).always());
+        return request.doing(call -> {
+            var membership = store.state().membership();
+            if (!membership.members().contains(id)) {
+                throw EtcdErrors.MEMBER_NOT_FOUND.asException();
+            }
+            if (wanted instanceof GroupRequest.Promote && membership.isVoter(id)) {
+                throw MemberErrors.NOT_A_LEARNER.asException();
+            }
+            return request.action().execute(call);
+        });
     }
 
-    @Override
-    public void memberUpdate(
-            MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
-        MemberErrors.REPLIES.answer(
-                client,
-                () -> move(request),
-                entry ->
+    private Request<MemberUpdateResponse> memberUpdate(MemberUpdateRequest request)
+            throws StatusException {
+        var address = new TreeMap<MemberId, String>();
+        address.put(id(request.getID()), address(request.getPeerURLsList()));
+        return changes.request(new GroupRequest.Move(address).always())
+                .map(entry ->
                         MemberUpdateResponse.newBuilder()
                                 .setHeader(header())
                                 .addAllMembers(members(entry.membership()))
                                 .build());
     }
 
-    private CompletableFuture<MembershipEntry> move(MemberUpdateRequest request)
-            throws StatusException {
-        var address = new TreeMap<MemberId, String>();
-        address.put(id(request.getID()), address(request.getPeerURLsList()));
-        return group.ask(new GroupRequest.Move(address).always());
-    }
-
     private ResponseHeader header() {
-        return headers.of(group.state().term());
+        return headers.of(store.state().term());
     }
 
     private static MemberId id(long number) throws StatusException {

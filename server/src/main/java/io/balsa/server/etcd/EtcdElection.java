@@ -2,9 +2,13 @@ package io.balsa.server.etcd;
 
 import static io.balsa.server.etcd.ByteStrings.bytes;
 
+import io.balsa.server.binding.GrpcService;
+import io.balsa.server.binding.ServerStream;
 import io.balsa.server.lock.ClientElections;
 import io.balsa.server.lock.ClientElections.Leader;
 import io.balsa.server.lock.ElectionObservation;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
 import io.balsa.wire.etcd.CampaignRequest;
 import io.balsa.wire.etcd.CampaignResponse;
 import io.balsa.wire.etcd.ElectionGrpc;
@@ -15,32 +19,31 @@ import io.balsa.wire.etcd.ProclaimRequest;
 import io.balsa.wire.etcd.ProclaimResponse;
 import io.balsa.wire.etcd.ResignRequest;
 import io.balsa.wire.etcd.ResignResponse;
+import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 
 /// etcd's election service.
-public final class EtcdElection extends ElectionGrpc.ElectionImplBase {
+public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
     private static final Status LEADER_NOT_PROVIDED =
             Status.UNKNOWN.withDescription("\"leader\" field must be provided");
 
-    private final ClientElections elections;
-    private final ResponseHeaders headers;
-
-    public EtcdElection(ClientElections elections, ResponseHeaders headers) {
-        this.elections = elections;
-        this.headers = headers;
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, ElectionGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(ElectionGrpc.getCampaignMethod(), this::campaign)
+                .unary(ElectionGrpc.getProclaimMethod(), this::proclaim)
+                .unary(ElectionGrpc.getResignMethod(), this::resign)
+                .unary(
+                        ElectionGrpc.getLeaderMethod(),
+                        request -> elections.leader(bytes(request.getName())).map(this::response))
+                .serverStreaming(ElectionGrpc.getObserveMethod(), this::observe);
     }
 
-    @Override
-    public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-        // The form of the answer must not keep the request, because the client may wait for long.
-        EtcdLock.answer(
-                client,
-                elections.campaign(
-                        bytes(request.getName()), bytes(request.getValue()), request.getLease()),
-                holder ->
+    /// The encoder must not keep the request, because the client may wait for long.
+    private Request<CampaignResponse> campaign(CampaignRequest request) {
+        return elections
+                .campaign(bytes(request.getName()), bytes(request.getValue()), request.getLease())
+                .map(holder ->
                         CampaignResponse.newBuilder()
                                 .setHeader(headers.of(holder.term(), holder.revision()))
                                 .setLeader(
@@ -52,27 +55,18 @@ public final class EtcdElection extends ElectionGrpc.ElectionImplBase {
                                 .build());
     }
 
-    @Override
-    public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> client) {
-        EtcdErrors.REPLIES.answer(
-                client,
-                () -> {
-                    var leader = leader(request.hasLeader(), request.getLeader());
-                    return elections.proclaim(
-                            bytes(leader.getKey()), leader.getRev(), bytes(request.getValue()));
-                },
-                answer -> ProclaimResponse.newBuilder().setHeader(headers.of(answer)).build());
+    private Request<ProclaimResponse> proclaim(ProclaimRequest request) throws StatusException {
+        var leader = leader(request.hasLeader(), request.getLeader());
+        return elections
+                .proclaim(bytes(leader.getKey()), leader.getRev(), bytes(request.getValue()))
+                .map(answer -> ProclaimResponse.newBuilder().setHeader(headers.of(answer)).build());
     }
 
-    @Override
-    public void resign(ResignRequest request, StreamObserver<ResignResponse> client) {
-        EtcdErrors.REPLIES.answer(
-                client,
-                () -> {
-                    var leader = leader(request.hasLeader(), request.getLeader());
-                    return elections.resign(bytes(leader.getKey()), leader.getRev());
-                },
-                answer -> ResignResponse.newBuilder().setHeader(headers.of(answer)).build());
+    private Request<ResignResponse> resign(ResignRequest request) throws StatusException {
+        var leader = leader(request.hasLeader(), request.getLeader());
+        return elections
+                .resign(bytes(leader.getKey()), leader.getRev())
+                .map(answer -> ResignResponse.newBuilder().setHeader(headers.of(answer)).build());
     }
 
     private static LeaderKey leader(boolean isProvided, LeaderKey leader) throws StatusException {
@@ -82,12 +76,6 @@ public final class EtcdElection extends ElectionGrpc.ElectionImplBase {
         return leader;
     }
 
-    @Override
-    public void leader(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-        EtcdErrors.REPLIES.answer(
-                client, () -> elections.leader(bytes(request.getName())), this::response);
-    }
-
     private LeaderResponse response(Leader leader) {
         return LeaderResponse.newBuilder()
                 .setHeader(headers.of(leader.term(), leader.revision()))
@@ -95,30 +83,29 @@ public final class EtcdElection extends ElectionGrpc.ElectionImplBase {
                 .build();
     }
 
-    @Override
-    public void observe(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-        var call = (ServerCallStreamObserver<LeaderResponse>) client;
-        var observation =
-                elections.observe(
-                        bytes(request.getName()),
-                        new ElectionObservation.Observer() {
-                            @Override
-                            public boolean isReady() {
-                                return call.isReady();
-                            }
+    private Request<?> observe(LeaderRequest request, ServerStream<LeaderResponse> client) {
+        return elections.observe(
+                bytes(request.getName()),
+                new ElectionObservation.Observer() {
+                    @Override
+                    public boolean isReady() {
+                        return client.isReady();
+                    }
 
-                            @Override
-                            public void onLeader(Leader leader) {
-                                call.onNext(response(leader));
-                            }
+                    @Override
+                    public void onReady(Runnable listener) {
+                        client.onReady(listener);
+                    }
 
-                            @Override
-                            public void onEnd(Throwable reason) {
-                                call.onError(EtcdErrors.exception(reason));
-                            }
-                        });
-        call.setOnReadyHandler(observation::resume);
-        call.setOnCancelHandler(observation::close);
-        observation.start();
+                    @Override
+                    public void onLeader(Leader leader) {
+                        client.send(response(leader));
+                    }
+
+                    @Override
+                    public void onEnd(Throwable reason) {
+                        client.fail(reason);
+                    }
+                });
     }
 }

@@ -4,22 +4,14 @@ import io.balsa.kv.store.Problem;
 import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.lock.LockFailure;
-import io.balsa.server.port.GrpcReplies;
 import io.balsa.server.port.UnexpectedErrorLog;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.grpc.stub.StreamObserver;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-
-import java.util.concurrent.CancellationException;
 
 /// Converts failures into etcd's errors. Clients check the code, and some check the message.
 final class EtcdErrors {
-    /// Answers calls, with these errors.
-    static final GrpcReplies REPLIES = new GrpcReplies(EtcdErrors::exception);
-
     static final Status KEY_NOT_PROVIDED = of(Problem.KEY_NOT_PROVIDED);
     static final Status INVALID_SORT = invalid("invalid sort option");
     static final Status VALUE_PROVIDED = invalid("value is provided");
@@ -28,7 +20,7 @@ final class EtcdErrors {
 
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
     static final Status SERVER_STOPPED = etcd(Status.UNAVAILABLE, "server stopped");
-    private static final Status REQUEST_CANCELLED = etcd(Status.CANCELLED, "request canceled");
+
     static final Status BAD_TRANSFEREE = etcd(Status.FAILED_PRECONDITION, "bad leader transferee");
     static final Status NOT_LEADER = etcd(Status.FAILED_PRECONDITION, "not leader");
     static final Status NO_VERSION = invalid("wrong downgrade target version format");
@@ -52,7 +44,7 @@ final class EtcdErrors {
             // In etcd, all errors of these services have this code.
             case LockFailure known ->
                     Status.UNKNOWN.withDescription(known.getMessage()).asException();
-            case CancellationException _ -> REQUEST_CANCELLED.asException();
+
             case Throwable unexpected -> {
                 UNEXPECTED.log("could not answer a request", unexpected);
                 yield Status.INTERNAL
@@ -64,17 +56,6 @@ final class EtcdErrors {
 
     static Status of(Problem problem) {
         return of(RequestFailure.of(problem));
-    }
-
-    /// Ends a call if something speaks against it.
-    ///
-    /// @return is there nothing?
-    static boolean permit(StreamObserver<?> client, @Nullable Problem objection) {
-        if (objection == null) {
-            return true;
-        }
-        client.onError(of(objection).asException());
-        return false;
     }
 
     /// etcd's own clients never repeat a write that was answered with `UNAVAILABLE`, because it may

@@ -1,14 +1,17 @@
 package io.balsa.server.etcd;
 
-import io.balsa.kv.store.KvResult;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.balsa.kv.store.KvResult.DeleteResult;
 import io.balsa.kv.store.KvResult.PutResult;
 import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.StoreAnswer;
-import io.balsa.server.port.EventLoops;
-import io.balsa.server.port.GrpcReplies;
+import io.balsa.server.admission.Work;
+import io.balsa.server.binding.GrpcService;
+import io.balsa.server.binding.ServerStream;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.CompactionResponse;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -19,101 +22,75 @@ import io.balsa.wire.etcd.PutResponse;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;
-import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.TxnResponse;
+import io.grpc.BindableService;
+import io.grpc.Metadata;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 
-/// etcd's key-value service. Clients can number their writes: see [SessionHeader].
-public final class EtcdKv extends KVGrpc.KVImplBase {
-    private final ReplicatedStore store;
-    private final ResponseHeaders headers;
+/// etcd's key-value service. Clients can make their writes idempotent: see [SessionHeader].
+public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
 
-    public EtcdKv(ReplicatedStore store, ResponseHeaders headers) {
-        this.store = store;
-        this.headers = headers;
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, KVGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(KVGrpc.getRangeMethod(), this::range)
+                .serverStreaming(KVGrpc.getRangeStreamMethod(), this::rangeStream)
+                .unaryWithHeaders(KVGrpc.getPutMethod(), this::put)
+                .unaryWithHeaders(KVGrpc.getDeleteRangeMethod(), this::deleteRange)
+                .unaryWithHeaders(KVGrpc.getTxnMethod(), this::txn)
+                .unary(KVGrpc.getCompactMethod(), this::compact);
     }
 
-    @Override
-    public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
-        answer(
-                client,
-                () ->
-                        store.read(
-                                EtcdRequests.range(request),
-                                EtcdRequests.consistency(request),
-                                EventLoops.current()),
-                (header, result) -> EtcdResponses.range(header, (RangeResult) result));
+    private Request<RangeResponse> range(RangeRequest request) throws StatusException {
+        return requests.read(EtcdRequests.range(request), EtcdRequests.consistency(request))
+                .map(answer ->
+                        EtcdResponses.range(headers.of(answer), (RangeResult) answer.result()));
     }
 
-    @Override
-    public void put(PutRequest request, StreamObserver<PutResponse> client) {
-        answer(
-                client,
-                () -> store.write(EtcdRequests.put(request), SessionHeader.number()),
-                (header, result) -> EtcdResponses.put(header, (PutResult) result));
+    private Request<RangeStream> rangeStream(
+            RangeRequest request, ServerStream<RangeStreamResponse> client) throws StatusException {
+        var query = EtcdRequests.stream(request);
+        var consistency = EtcdRequests.consistency(request);
+        return requests.read(query, consistency)
+                .costing(Work.WAITING, 1)
+                .doing(call -> {
+                    var stream =
+                            new RangeStream(
+                                    (piece, how) -> call.run(requests.read(piece, how)),
+                                    headers,
+                                    query,
+                                    client);
+                    stream.start(consistency);
+                    return completedFuture(stream);
+                });
     }
 
-    @Override
-    public void deleteRange(
-            DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
-        answer(
-                client,
-                () -> store.write(EtcdRequests.delete(request), SessionHeader.number()),
-                (header, result) -> EtcdResponses.delete(header, (DeleteResult) result));
+    private Request<PutResponse> put(PutRequest request, Metadata metadata) throws StatusException {
+        return requests.write(EtcdRequests.put(request), SessionHeader.number(metadata))
+                .map(answer -> EtcdResponses.put(headers.of(answer), (PutResult) answer.result()));
+    }
+
+    private Request<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Metadata metadata)
+            throws StatusException {
+        return requests.write(EtcdRequests.delete(request), SessionHeader.number(metadata))
+                .map(answer ->
+                        EtcdResponses.delete(headers.of(answer), (DeleteResult) answer.result()));
     }
 
     /// A transaction that can never write is a read.
-    @Override
-    public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
-        answer(
-                client,
-                () -> {
-                    var txn = EtcdRequests.txn(request);
-                    return txn.isReadOnly()
-                            ? store.read(txn, EtcdRequests.consistency(request))
-                            : store.write(txn, SessionHeader.number());
-                },
-                (header, result) -> EtcdResponses.txn(header, (TxnResult) result));
+    private Request<TxnResponse> txn(TxnRequest request, Metadata metadata) throws StatusException {
+        var txn = EtcdRequests.txn(request);
+        var executed =
+                txn.isReadOnly()
+                        ? requests.read(txn, EtcdRequests.consistency(request))
+                        : requests.write(txn, SessionHeader.number(metadata));
+        return executed.map(
+                answer -> EtcdResponses.txn(headers.of(answer), (TxnResult) answer.result()));
     }
 
-    /// Creates the answer from a result, which must have the type that `T` needs.
-    private interface Form<T> {
-        T of(ResponseHeader header, KvResult result);
-    }
-
-    /// The thread that applies commands sends small answers, so a put wakes up no other thread.
-    private <T> void answer(
-            StreamObserver<T> client, GrpcReplies.Question<StoreAnswer> question, Form<T> form) {
-        EtcdErrors.REPLIES.answer(
-                client,
-                question,
-                answer -> form.of(headers.of(answer), answer.result()),
-                StoreAnswer::isSmall);
-    }
-
-    @Override
-    public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> client) {
-        try {
-            var query = EtcdRequests.stream(request);
-            new RangeStream(
-                            store,
-                            headers,
-                            query,
-                            (ServerCallStreamObserver<RangeStreamResponse>) client)
-                    .start(EtcdRequests.consistency(request));
-        } catch (StatusException refused) {
-            client.onError(refused);
-        }
-    }
-
-    @Override
-    public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
-        answer(
-                client,
-                () -> store.compact(request.getRevision(), request.getPhysical()),
-                (header, _) -> CompactionResponse.newBuilder().setHeader(header).build());
+    private Request<CompactionResponse> compact(CompactionRequest request) {
+        return requests.compact(request.getRevision(), request.getPhysical())
+                .map(answer ->
+                        CompactionResponse.newBuilder().setHeader(headers.of(answer)).build());
     }
 }

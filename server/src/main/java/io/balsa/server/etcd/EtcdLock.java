@@ -3,55 +3,37 @@ package io.balsa.server.etcd;
 import static io.balsa.server.etcd.ByteStrings.bytes;
 
 import io.balsa.kv.store.Bytes;
-import io.balsa.server.lock.LockAttempt;
-import io.balsa.server.lock.LockHolder;
+import io.balsa.server.binding.GrpcService;
 import io.balsa.server.lock.Locks;
-import io.balsa.server.port.GrpcReplies;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
 import io.balsa.wire.etcd.LockGrpc;
 import io.balsa.wire.etcd.LockRequest;
 import io.balsa.wire.etcd.LockResponse;
 import io.balsa.wire.etcd.UnlockRequest;
 import io.balsa.wire.etcd.UnlockResponse;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
+import io.grpc.BindableService;
 
 /// etcd's lock service.
-public final class EtcdLock extends LockGrpc.LockImplBase {
-    private final Locks locks;
-    private final ResponseHeaders headers;
+public record EtcdLock(Locks locks, ResponseHeaders headers) {
 
-    public EtcdLock(Locks locks, ResponseHeaders headers) {
-        this.locks = locks;
-        this.headers = headers;
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, LockGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(LockGrpc.getLockMethod(), this::lock)
+                .unary(LockGrpc.getUnlockMethod(), this::unlock);
     }
 
-    @Override
-    public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-        var name = bytes(request.getName());
-        answer(
-                client,
-                locks.acquire(name, Bytes.EMPTY, request.getLease()),
-                holder ->
+    private Request<LockResponse> lock(LockRequest request) {
+        return locks.acquire(bytes(request.getName()), Bytes.EMPTY, request.getLease())
+                .map(holder ->
                         LockResponse.newBuilder()
                                 .setHeader(headers.of(holder.term(), holder.revision()))
                                 .setKey(ByteStrings.string(holder.key()))
                                 .build());
     }
 
-    /// Answers when the client holds the lock, and lets it leave the queue if it cancels the call.
-    static <A> void answer(
-            StreamObserver<A> client,
-            LockAttempt acquisition,
-            GrpcReplies.Form<LockHolder, A> form) {
-        EtcdErrors.REPLIES.answer(client, acquisition::holder, form, _ -> true);
-        ((ServerCallStreamObserver<A>) client).setOnCancelHandler(acquisition::cancel);
-    }
-
-    @Override
-    public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
-        EtcdErrors.REPLIES.answer(
-                client,
-                () -> locks.release(bytes(request.getKey())),
-                answer -> UnlockResponse.newBuilder().setHeader(headers.of(answer)).build());
+    private Request<UnlockResponse> unlock(UnlockRequest request) {
+        return locks.release(bytes(request.getKey()))
+                .map(answer -> UnlockResponse.newBuilder().setHeader(headers.of(answer)).build());
     }
 }

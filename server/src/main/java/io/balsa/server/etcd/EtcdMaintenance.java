@@ -1,75 +1,70 @@
 package io.balsa.server.etcd;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.kv.store.auth.Authorization;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.admission.Work;
+import io.balsa.server.binding.GrpcService;
+import io.balsa.server.binding.ServerStream;
 import io.balsa.server.etcd.snapshot.KvHash;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
 import io.balsa.server.etcd.snapshot.SortSpace;
-import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupRequest;
 import io.balsa.server.group.GroupVersion;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
+import io.balsa.server.pipeline.AuditEvent;
+import io.balsa.server.pipeline.Call;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmResponse;
 import io.balsa.wire.etcd.AlarmType;
-import io.balsa.wire.etcd.DefragmentRequest;
 import io.balsa.wire.etcd.DefragmentResponse;
 import io.balsa.wire.etcd.DowngradeRequest;
 import io.balsa.wire.etcd.DowngradeRequest.DowngradeAction;
 import io.balsa.wire.etcd.DowngradeResponse;
 import io.balsa.wire.etcd.HashKVRequest;
 import io.balsa.wire.etcd.HashKVResponse;
-import io.balsa.wire.etcd.HashRequest;
 import io.balsa.wire.etcd.HashResponse;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MoveLeaderRequest;
 import io.balsa.wire.etcd.MoveLeaderResponse;
-import io.balsa.wire.etcd.SnapshotRequest;
 import io.balsa.wire.etcd.SnapshotResponse;
-import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
+import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Etcd's maintenance service: the status of a member, alarms, checksums and snapshots of the
 /// store, and another leader.
-public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
+public final class EtcdMaintenance {
     /// The version of etcd whose API this is. Clients use it to decide which features they can use:
     /// Kubernetes asks a watch for its progress from 3.5.13 on.
     public static final String VERSION = "3.5.21";
-
-    /// The full names of the methods that do not change the cluster.
-    public static final Set<String> FREE =
-            Set.of(
-                    MaintenanceGrpc.getAlarmMethod().getFullMethodName(),
-                    MaintenanceGrpc.getStatusMethod().getFullMethodName(),
-                    MaintenanceGrpc.getDefragmentMethod().getFullMethodName(),
-                    MaintenanceGrpc.getHashMethod().getFullMethodName(),
-                    MaintenanceGrpc.getHashKVMethod().getFullMethodName(),
-                    MaintenanceGrpc.getSnapshotMethod().getFullMethodName());
 
     private static final long UNKNOWN = 0;
     private static final Pattern VERSION_FORMAT = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
@@ -80,7 +75,8 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
 
     private final GroupVersion groupVersion;
     private final ReplicatedStore store;
-    private final GroupAdministration group;
+    private final StoreRequests requests;
+    private final MembershipRequests changes;
     private final ResponseHeaders headers;
     private final long quota;
     private final SortSpace sorting;
@@ -97,66 +93,73 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     /// @param sorting for snapshots and checksums
     public record Space(long quota, SortSpace sorting) {}
 
-    /// The service for `group`, which replicates `store`.
     public EtcdMaintenance(
             GroupVersion groupVersion,
-            ReplicatedStore store,
-            GroupAdministration group,
+            StoreRequests requests,
+            MembershipRequests changes,
             ResponseHeaders headers,
             Space space) {
         this.groupVersion = groupVersion;
-        this.store = store;
-        this.group = group;
+        this.store = requests.store();
+        this.requests = requests;
+        this.changes = changes;
         this.headers = headers;
         this.quota = space.quota();
         this.sorting = space.sorting();
     }
 
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(
+                        pipeline, MaintenanceGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(MaintenanceGrpc.getAlarmMethod(), this::alarm)
+                .unary(MaintenanceGrpc.getStatusMethod(), _ -> status())
+                .unary(MaintenanceGrpc.getHashMethod(), _ -> hash())
+                .unary(MaintenanceGrpc.getHashKVMethod(), this::hashKv)
+                .unary(MaintenanceGrpc.getDowngradeMethod(), EtcdMaintenance::downgrade)
+                .unary(MaintenanceGrpc.getDefragmentMethod(), _ -> defragment())
+                .unary(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader)
+                .serverStreaming(
+                        MaintenanceGrpc.getSnapshotMethod(), (_, client) -> snapshot(client));
+    }
+
     /// Alarms are what is the case now, and that is all but one: `NOSPACE` can be raised by hand,
     /// to make the store refuse puts for a while. Only that can be cleared by hand, too.
-    @Override
-    public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
-        var isQuestion = request.getAction() == AlarmAction.GET;
+    private Request<AlarmResponse> alarm(AlarmRequest request) {
         var type = request.getAlarm();
-        if (!EtcdErrors.permit(
-                client,
-                store.objection(isQuestion ? Authorization::knows : Authorization::administer))) {
-            return;
-        }
-        if (isQuestion) {
-            EtcdErrors.REPLIES.answer(
-                    client,
+        if (request.getAction() == AlarmAction.GET) {
+            return Request.immediate(() ->
                     answer(
                             alarms().stream()
                                     .filter(alarm ->
                                             type == AlarmType.NONE || type == alarm.getAlarm())
                                     .toList()));
-        } else if (request.getAction() == AlarmAction.ACTIVATE) {
-            if (type == AlarmType.NOSPACE) {
-                var alarm = alarm(store.state().member(), type);
-                EtcdErrors.REPLIES.answer(
-                        client, () -> refusePuts(true), _ -> answer(List.of(alarm)));
-            } else {
-                client.onError(
-                        EtcdErrors.unsupported("only NOSPACE can be raised by hand").asException());
-            }
-        } else if (type == AlarmType.CORRUPT) {
-            EtcdErrors.REPLIES.answer(client, answer(List.of()));
-        } else {
-            EtcdErrors.REPLIES.answer(
-                    client,
-                    () ->
-                            store.ask(KvStore::refusesPuts, Consistency.LINEARIZABLE)
-                                    .thenCompose(refuses ->
-                                            refuses
-                                                    ? refusePuts(false)
-                                                    : CompletableFuture.completedFuture(null)),
-                    _ -> answer(List.of()));
         }
-    }
-
-    private CompletableFuture<StoreAnswer> refusePuts(boolean isRefusing) {
-        return groupVersion.execute(new RefusePuts(isRefusing), 1);
+        var isRaising = request.getAction() == AlarmAction.ACTIVATE;
+        var command = new RefusePuts(isRaising);
+        return requests.command(command)
+                .costing(Work.ADMINISTRATION, 1)
+                .doing(call -> {
+                    if (isRaising && type != AlarmType.NOSPACE) {
+                        throw EtcdErrors.unsupported("only NOSPACE can be raised by hand")
+                                .asException();
+                    }
+                    var raised =
+                            isRaising
+                                    ? List.of(alarm(store.state().member(), type))
+                                    : List.<AlarmMember>of();
+                    return store.query(
+                                    call,
+                                    Requirement.ROOT,
+                                    KvStore::refusesPuts,
+                                    Consistency.LINEARIZABLE)
+                            .thenCompose(refuses ->
+                                    refuses == isRaising || type == AlarmType.CORRUPT
+                                            ? completedFuture(answer(raised))
+                                            : groupVersion
+                                                    .reach(1)
+                                                    .thenCompose(_ -> store.execute(call, command))
+                                                    .thenApply(_ -> answer(raised)));
+                });
     }
 
     private AlarmResponse answer(List<AlarmMember> alarms) {
@@ -182,13 +185,9 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
         return AlarmMember.newBuilder().setMemberID(member.value()).setAlarm(type).build();
     }
 
-    @Override
-    public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::knows))) {
-            return;
-        }
-        EtcdErrors.REPLIES.answer(
-                client, () -> store.ask(Size::of, Consistency.LOCAL), this::status);
+    private Request<StatusResponse> status() {
+        return Request.of(call -> store.query(call, Requirement.USER, Size::of, Consistency.LOCAL))
+                .map(this::status);
     }
 
     /// @param bytes of the latest pairs, which the quota is for
@@ -226,49 +225,34 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
 
     /// The digest with which members compare their states. In etcd, too, it is for tests, and no
     /// other cluster has the same.
-    @Override
-    public void hash(HashRequest request, StreamObserver<HashResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::administer))) {
-            return;
-        }
-        EtcdErrors.REPLIES.answer(
-                client,
-                () ->
-                        store.ask(
-                                now ->
-                                        HashResponse.newBuilder()
-                                                .setHeader(
-                                                        headers.of(
-                                                                store.state().term(),
-                                                                now.revision()))
-                                                .setHash(Long.hashCode(now.stateDigest().value()))
-                                                .build(),
-                                Consistency.LOCAL),
-                answer -> answer);
+    private Request<HashResponse> hash() {
+        Function<KvStore, HashResponse> digest =
+                now ->
+                        HashResponse.newBuilder()
+                                .setHeader(headers.of(store.state().term(), now.revision()))
+                                .setHash(Long.hashCode(now.stateDigest().value()))
+                                .build();
+        return Request.of(call -> store.query(call, Requirement.ROOT, digest, Consistency.LOCAL));
     }
 
-    /// Reads the whole store, on a thread of its own, while everything else goes on.
-    @Override
-    public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::administer))) {
-            return;
-        }
-        EtcdErrors.REPLIES.answer(
-                client,
-                () -> store.ask(KvStore::revision, Consistency.LOCAL),
-                _ -> hashInTurn(request.getRevision(), (ServerCallStreamObserver<?>) client));
+    /// Reads the whole store. That can take minutes, so it has a thread of its own instead of a
+    /// worker.
+    private Request<HashKVResponse> hashKv(HashKVRequest request) {
+        return Request.of(call ->
+                CompletableFuture.supplyAsync(
+                        () -> hashInTurn(call, request.getRevision()), Thread::startVirtualThread));
     }
 
-    private HashKVResponse hashInTurn(long revision, ServerCallStreamObserver<?> client)
-            throws StatusException {
+    private HashKVResponse hashInTurn(Call call, long revision) {
         hashing.lock();
         try {
-            if (client.isCancelled()) {
-                throw Status.CANCELLED.asException();
-            }
-            return hash(store.ask(KvStore::content, Consistency.LOCAL).join(), revision);
+            return hash(
+                    store.query(call, Requirement.ROOT, KvStore::content, Consistency.LOCAL).join(),
+                    revision);
         } catch (IOException failure) {
-            throw refusal(failure);
+            throw new CompletionException(refusal(failure));
+        } catch (StatusException refused) {
+            throw new CompletionException(refused);
         } finally {
             hashing.unlock();
         }
@@ -292,73 +276,90 @@ public final class EtcdMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /// There is no older version to go to, and so never a downgrade under way.
-    @Override
-    public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
+    private static Request<DowngradeResponse> downgrade(DowngradeRequest request) {
         var isVersion = VERSION_FORMAT.matcher(request.getVersion()).matches();
         var refusal =
                 request.getAction() == DowngradeAction.CANCEL
                         ? EtcdErrors.NO_DOWNGRADE
                         : isVersion ? EtcdErrors.BAD_DOWNGRADE : EtcdErrors.NO_VERSION;
-        client.onError(refusal.asException());
+        return Request.invalid(refusal.asException());
     }
 
-    @Override
-    public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::administer))) {
-            return;
+    private Request<DefragmentResponse> defragment() {
+        return Request.immediate(() ->
+                DefragmentResponse.newBuilder()
+                        .setHeader(headers.of(store.state().term()))
+                        .build());
+    }
+
+    private Request<MoveLeaderResponse> moveLeader(MoveLeaderRequest request)
+            throws StatusException {
+        if (request.getTargetID() <= 0) {
+            throw EtcdErrors.BAD_TRANSFEREE.asException();
         }
-        var header = headers.of(store.state().term());
-        EtcdErrors.REPLIES.answer(
-                client, DefragmentResponse.newBuilder().setHeader(header).build());
-    }
-
-    @Override
-    public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
-        EtcdErrors.REPLIES.answer(
-                client,
-                () -> transfer(request.getTargetID()),
-                moved ->
+        var target = MemberId.of(request.getTargetID());
+        var transfer = changes.request(new GroupRequest.Transfer(target).always());
+        return transfer.doing(
+                        call -> {
+                            var state = store.state();
+                            if (!state.member().equals(state.leader())) {
+                                throw EtcdErrors.NOT_LEADER.asException();
+                            }
+                            if (!state.membership().isVoter(target)) {
+                                throw EtcdErrors.BAD_TRANSFEREE.asException();
+                            }
+                            return target.equals(state.leader())
+                                    ? completedFuture(state.effective())
+                                    : transfer.action().execute(call);
+                        })
+                .map(_ ->
                         MoveLeaderResponse.newBuilder()
-                                .setHeader(headers.of(group.state().term()))
+                                .setHeader(headers.of(store.state().term()))
                                 .build());
     }
 
-    private CompletableFuture<MembershipEntry> transfer(long to) throws StatusException {
-        var state = group.state();
-        if (!state.member().equals(state.leader())) {
-            throw EtcdErrors.NOT_LEADER.asException();
-        }
-        if (to <= 0 || !state.membership().isVoter(MemberId.of(to))) {
-            throw EtcdErrors.BAD_TRANSFEREE.asException();
-        }
-        return MemberId.of(to).equals(state.leader())
-                ? CompletableFuture.completedFuture(state.effective())
-                : group.ask(new GroupRequest.Transfer(MemberId.of(to)).always());
+    /// The request ends, and is logged, when the download begins.
+    private Request<Boolean> snapshot(ServerStream<SnapshotResponse> client) {
+        return Request.of(
+                        call -> {
+                            if (!isSendingSnapshot.compareAndSet(false, true)) {
+                                throw ANOTHER_SNAPSHOT.asException();
+                            }
+                            return content(call)
+                                    .whenComplete((content, failure) -> {
+                                        if (failure == null) {
+                                            download(content, client);
+                                        } else {
+                                            isSendingSnapshot.set(false);
+                                        }
+                                    })
+                                    .thenApply(_ -> true);
+                        })
+                .loggedAs(AuditEvent.change("download", "a backup"));
     }
 
-    @Override
-    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
-        if (!EtcdErrors.permit(client, store.objection(Authorization::administer))) {
-            return;
-        }
-        if (!isSendingSnapshot.compareAndSet(false, true)) {
-            client.onError(ANOTHER_SNAPSHOT.asException());
-            return;
-        }
+    /// Without a quorum, what this member has is the best there is. The pipeline has made sure that
+    /// it is not a member that is still catching up.
+    private CompletableFuture<StoreContent> content(Call call) {
+        return store.query(call, Requirement.ROOT, KvStore::content, Consistency.LINEARIZABLE)
+                .exceptionallyCompose(failure ->
+                        RequestFailure.problem(failure) == null
+                                ? store.query(
+                                        call, Requirement.ROOT, KvStore::content, Consistency.LOCAL)
+                                : failedFuture(failure));
+    }
+
+    private void download(StoreContent content, ServerStream<SnapshotResponse> client) {
         var header = headers.of(store.state().term());
-        var sender =
-                new SnapshotSender((ServerCallStreamObserver<SnapshotResponse>) client, header);
+        var sender = new SnapshotSender(client, header);
         var _ =
-                store.ask(KvStore::content, Consistency.LINEARIZABLE)
-                        // Without a leader, what this member has is the best there is.
-                        .exceptionallyCompose(_ -> store.ask(KvStore::content, Consistency.LOCAL))
-                        .thenAcceptAsync(
-                                content -> send(content, header.getClusterId(), sender),
+                CompletableFuture.runAsync(
+                                () -> send(content, header.getClusterId(), sender),
                                 Thread::startVirtualThread)
                         .whenComplete((_, failure) -> {
                             isSendingSnapshot.set(false);
                             if (failure != null) {
-                                client.onError(EtcdErrors.exception(failure));
+                                client.fail(failure);
                             }
                         });
     }

@@ -4,15 +4,11 @@ import io.balsa.raft.core.ChangeRefusal;
 import io.balsa.server.group.FailureCategory;
 import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.RequestFailure;
-import io.balsa.server.port.GrpcReplies;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
 /// Converts failures of etcd's membership service. Its clients look for these messages.
 final class MemberErrors {
-    /// Answers calls, with these errors.
-    static final GrpcReplies REPLIES = new GrpcReplies(MemberErrors::exception);
-
     static final Status BAD_URLS = etcd(Status.INVALID_ARGUMENT, "given member URLs are invalid");
     static final Status URL_EXISTS = etcd(Status.FAILED_PRECONDITION, "Peer URLs already exists");
     static final Status NOT_A_LEARNER =
@@ -28,7 +24,7 @@ final class MemberErrors {
 
     private MemberErrors() {}
 
-    private static StatusException exception(Throwable failure) {
+    static StatusException exception(Throwable failure) {
         return FailureCauses.of(failure) instanceof RequestFailure known
                 ? of(known).withCause(known).asException()
                 : EtcdErrors.exception(failure);

@@ -4,22 +4,22 @@ import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.binding.ServerStream;
+import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;
 import io.balsa.wire.etcd.ResponseHeader;
-import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /// Answers a range in pieces, all of one revision. Each is read when the client is ready for it, so
 /// that neither side ever has more than a piece in memory.
@@ -29,9 +29,9 @@ final class RangeStream {
     /// Pieces are made larger or smaller until they have about so many bytes.
     private static final long PIECE_BYTES = 1 << 20;
 
-    private final ReplicatedStore store;
+    private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads;
     private final ResponseHeaders headers;
-    private final ServerCallStreamObserver<RangeStreamResponse> client;
+    private final ServerStream<RangeStreamResponse> client;
 
     // Guarded by this: the client may be ready, or leave, while a piece is read.
     private RangeQuery rest;
@@ -42,19 +42,19 @@ final class RangeStream {
 
     /// @param query in the order of the keys, and without a filter
     RangeStream(
-            ReplicatedStore store,
+            BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads,
             ResponseHeaders headers,
             RangeQuery query,
-            ServerCallStreamObserver<RangeStreamResponse> client) {
-        this.store = store;
+            ServerStream<RangeStreamResponse> client) {
+        this.reads = reads;
         this.headers = headers;
         this.rest = query;
         this.client = client;
     }
 
     void start(Consistency consistency) {
-        client.setOnCancelHandler(this::end);
-        client.setOnReadyHandler(() -> readNext(Consistency.LOCAL));
+        client.onCancel(this::end);
+        client.onReady(() -> readNext(Consistency.LOCAL));
         readNext(consistency);
     }
 
@@ -73,27 +73,20 @@ final class RangeStream {
             next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), pieceKeys) : pieceKeys);
         }
         var _ =
-                store.read(next, consistency)
+                reads.apply(next, consistency)
                         .whenComplete((answer, failure) ->
                                 Thread.startVirtualThread(() -> {
-                                    if (failure != null) {
-                                        fail(EtcdErrors.exception(failure));
-                                    } else if (answer.result()
-                                            instanceof Rejected(_, var problem)) {
-                                        onRejected(problem, consistency);
-                                    } else {
+                                    if (failure == null) {
                                         send(answer);
                                         readNext(Consistency.LOCAL);
+                                    } else if (RequestFailure.problem(failure)
+                                                    == Problem.ANSWER_TOO_LARGE
+                                            && shrink()) {
+                                        readNext(consistency);
+                                    } else {
+                                        fail(failure);
                                     }
                                 }));
-    }
-
-    private void onRejected(Problem problem, Consistency consistency) {
-        if (problem == Problem.ANSWER_TOO_LARGE && shrink()) {
-            readNext(consistency);
-        } else {
-            fail(EtcdErrors.of(problem).asException());
-        }
     }
 
     /// Much larger values can follow than before, so that fewer of them fit into a piece.
@@ -105,10 +98,10 @@ final class RangeStream {
         return !isReading;
     }
 
-    private synchronized void fail(StatusException reason) {
+    private synchronized void fail(Throwable reason) {
         if (!isOver) {
             isOver = true;
-            client.onError(reason);
+            client.fail(reason);
         }
     }
 
@@ -122,12 +115,12 @@ final class RangeStream {
             first = answer;
         }
         isOver = !piece.more() || piece.pairs().size() == rest.limit();
-        client.onNext(
+        client.send(
                 RangeStreamResponse.newBuilder()
                         .setRangeResponse(isOver ? last(first, piece) : pairs(piece))
                         .build());
         if (isOver) {
-            client.onCompleted();
+            client.complete();
         } else {
             goOnAfter(piece.pairs(), first.result().revision());
         }

@@ -5,11 +5,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.server.binding.ServerStream;
 import io.balsa.server.etcd.snapshot.SnapshotWriter;
 import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.etcd.SnapshotResponse;
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -25,18 +25,17 @@ final class SnapshotSender extends OutputStream {
 
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
 
-    private final ServerCallStreamObserver<SnapshotResponse> client;
+    private final ServerStream<SnapshotResponse> client;
     private final ResponseHeader header;
     private long startNanos;
     private long sentBytes;
     private long leftBytes;
 
-    /// Must be called before the call's method returns.
-    SnapshotSender(ServerCallStreamObserver<SnapshotResponse> client, ResponseHeader header) {
+    SnapshotSender(ServerStream<SnapshotResponse> client, ResponseHeader header) {
         this.client = client;
         this.header = header;
-        client.setOnReadyHandler(this::wake);
-        client.setOnCancelHandler(this::wake);
+        client.onReady(this::wake);
+        client.onCancel(this::wake);
     }
 
     private synchronized void wake() {
@@ -51,10 +50,10 @@ final class SnapshotSender extends OutputStream {
             var parts = new BufferedOutputStream(this, PART_BYTES);
             snapshot.writeTo(parts);
             parts.flush();
-            client.onCompleted();
+            client.complete();
         } catch (IOException given) {
             if (!client.isCancelled()) {
-                client.onError(
+                client.fail(
                         Status.DEADLINE_EXCEEDED.withDescription(given.getMessage()).asException());
             }
         }
@@ -70,7 +69,7 @@ final class SnapshotSender extends OutputStream {
         awaitClient();
         sentBytes += count;
         leftBytes -= count;
-        client.onNext(
+        client.send(
                 SnapshotResponse.newBuilder()
                         .setHeader(header)
                         .setRemainingBytes(leftBytes)

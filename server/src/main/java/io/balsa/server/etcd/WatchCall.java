@@ -4,7 +4,14 @@ import static io.balsa.server.etcd.ByteStrings.bytes;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Problem;
+import io.balsa.server.binding.EncodedRequest;
+import io.balsa.server.group.FailureCategory;
+import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
+import io.balsa.server.pipeline.AuditEvent;
+import io.balsa.server.pipeline.Call;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
 import io.balsa.server.port.MessageBatches;
 import io.balsa.server.watch.EventBatch;
 import io.balsa.server.watch.WatchClient;
@@ -24,19 +31,20 @@ import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 /// Sends the responses of one stream of watches, and reads its requests.
 ///
 /// While a client does not read responses, the server does not read its requests. So the memory for
 /// a slow client is limited.
 final class WatchCall implements WatchClient {
+    /// A larger request counts as memory of its stream until the next one arrives.
+    private static final int FREE_BYTES = 1 << 10;
+
     /// The smallest key there is.
     private static final Bytes FIRST_KEY = Bytes.owning(new byte[1]);
 
-    private final ServerCall<WatchRequest, EncodedResponse> call;
+    private final ServerCall<?, EncodedResponse> call;
     private final WatchResponses responses;
     private final WatchHub hub;
 
@@ -51,41 +59,32 @@ final class WatchCall implements WatchClient {
 
     private @Nullable WatchStream stream;
 
-    private WatchCall(
-            ServerCall<WatchRequest, EncodedResponse> call,
-            WatchResponses responses,
-            WatchHub hub) {
+    private WatchCall(ServerCall<?, EncodedResponse> call, WatchResponses responses, WatchHub hub) {
         this.call = call;
         this.responses = responses;
         this.hub = hub;
         this.batches = MessageBatches.of(call, this::goOn);
     }
 
-    /// Starts to serve a call.
-    ///
-    /// @param objections of the client's permissions: see [WatchHub#open]
-    /// @param upToDate no request is read before this completes
-    static ServerCall.Listener<WatchRequest> begin(
-            ServerCall<WatchRequest, EncodedResponse> call,
+    /// Starts to serve a call. Each of its requests passes the pipeline.
+    static ServerCall.Listener<EncodedRequest<WatchRequest>> begin(
+            ServerCall<?, EncodedResponse> call,
             WatchResponses responses,
             WatchHub hub,
-            Function<KeyRange, @Nullable Problem> objections,
-            CompletableFuture<?> upToDate) {
+            Pipeline pipeline,
+            Call caller) {
         var client = new WatchCall(call, responses, hub);
-        var address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        var connection = address == null ? client : address;
-        var stream = hub.open(client, connection, connection, objections);
+        var connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        var stream =
+                hub.open(
+                        client,
+                        caller.owner(),
+                        connection == null ? client : connection,
+                        caller::checkWatch);
         client.stream = stream;
         call.sendHeaders(new Metadata());
-        var _ =
-                upToDate.whenComplete((_, failure) -> {
-                    if (failure == null) {
-                        call.request(1);
-                    } else {
-                        client.close(EtcdErrors.exception(failure).getStatus());
-                    }
-                });
-        return client.new Requests(stream);
+        call.request(1);
+        return client.new Requests(stream, pipeline, caller);
     }
 
     @Override
@@ -175,6 +174,9 @@ final class WatchCall implements WatchClient {
 
     @Override
     public void onStopped() {
+        if (batches != null) {
+            batches.send();
+        }
         close(EtcdErrors.SERVER_STOPPED);
     }
 
@@ -182,7 +184,6 @@ final class WatchCall implements WatchClient {
         if (batches == null) {
             call.close(reason, new Metadata());
         } else {
-            batches.send();
             batches.close(reason);
         }
     }
@@ -202,24 +203,76 @@ final class WatchCall implements WatchClient {
     }
 
     /// Receives the client's requests.
-    private final class Requests extends ServerCall.Listener<WatchRequest> {
+    private final class Requests extends ServerCall.Listener<EncodedRequest<WatchRequest>> {
         private final WatchStream stream;
+        private final Pipeline pipeline;
+        private final Call caller;
 
-        Requests(WatchStream stream) {
+        /// Does the request in progress create a watch? The next one is read only after it.
+        private volatile boolean isCreating;
+
+        Requests(WatchStream stream, Pipeline pipeline, Call caller) {
             this.stream = stream;
+            this.pipeline = pipeline;
+            this.caller = caller;
         }
 
         @Override
-        public void onMessage(WatchRequest request) {
-            switch (request.getRequestUnionCase()) {
+        public void onMessage(EncodedRequest<WatchRequest> message) {
+            isCreating = false;
+            if (!caller.memory().stayOpen(message.size() > FREE_BYTES ? message.size() : 0)) {
+                onFailure(
+                        RequestFailure.dropped(
+                                FailureCategory.OVERLOADED,
+                                "too many large requests of streams are in progress"));
+                return;
+            }
+
+            var _ =
+                    pipeline.serve(caller, message.isCheap(), () -> request(message.decode()))
+                            .whenComplete((_, failure) -> {
+                                if (failure != null) {
+                                    onFailure(failure);
+                                }
+                            });
+        }
+
+        private Request<Boolean> request(WatchRequest request) {
+            return switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
-                case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
-                case PROGRESS_REQUEST -> stream.requestProgress();
-                case REQUESTUNION_NOT_SET -> call.request(1);
+                case CANCEL_REQUEST ->
+                        handOver(() -> stream.cancel(request.getCancelRequest().getWatchId()));
+                case PROGRESS_REQUEST -> handOver(stream::requestProgress);
+                case REQUESTUNION_NOT_SET -> handOver(() -> call.request(1));
+            };
+        }
+
+        private static Request<Boolean> handOver(Runnable toHub) {
+            return Request.immediate(() -> {
+                toHub.run();
+                return true;
+            });
+        }
+
+        /// As in etcd, a watch that is not permitted leaves the stream open.
+        private void onFailure(Throwable failure) {
+            var problem = RequestFailure.problem(failure);
+            if (isCreating && problem != null) {
+                stream.refuse("etcdserver: " + problem.message());
+            } else {
+                stream.close();
+                // Clients resume their watches after UNAVAILABLE, and give them up after other
+                // errors.
+                var status = EtcdErrors.exception(failure).getStatus();
+                close(
+                        status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                                ? Status.UNAVAILABLE.withDescription(status.getDescription())
+                                : status);
             }
         }
 
-        private void create(WatchCreateRequest request) {
+        private Request<Boolean> create(WatchCreateRequest request) {
+            isCreating = true;
             var key = request.getKey().isEmpty() ? FIRST_KEY : bytes(request.getKey());
             var filters = request.getFiltersList();
             var options =
@@ -232,7 +285,10 @@ final class WatchCall implements WatchClient {
                             request.getPrevKv(),
                             request.getProgressNotify(),
                             request.getFragment());
-            stream.create(options, request.getWatchId());
+            var id = request.getWatchId();
+            return handOver(() -> stream.create(options, id))
+                    .requiring(Requirement.toRead(options.keys()))
+                    .loggedAs(AuditEvent.read("watch", options.keys()));
         }
 
         @Override
@@ -248,11 +304,13 @@ final class WatchCall implements WatchClient {
 
         @Override
         public void onCancel() {
+            caller.cancel();
             stream.close();
         }
 
         @Override
         public void onComplete() {
+            caller.cancel();
             stream.close();
         }
     }

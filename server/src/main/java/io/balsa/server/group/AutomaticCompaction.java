@@ -2,6 +2,7 @@ package io.balsa.server.group;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.kv.store.Command;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.group.CompactionPolicy.Extent;
@@ -87,7 +88,9 @@ public final class AutomaticCompaction {
         var target = policy.target(extent, System.nanoTime(), isLeader);
         if (target > Math.max(extent.compacted(), 0)) {
             isBusy = true;
-            var _ = store.compact(target, false).whenCompleteAsync((_, _) -> isBusy = false, clock);
+            var _ =
+                    store.executeAsCluster(new Command.Compact(target))
+                            .whenCompleteAsync((_, _) -> isBusy = false, clock);
         }
     }
 }

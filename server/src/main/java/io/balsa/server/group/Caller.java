@@ -1,33 +1,31 @@
 package io.balsa.server.group;
 
-import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ByUser;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.auth.Authorization;
-import io.grpc.Context;
+import io.balsa.kv.store.auth.Principal;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.SocketAddress;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
-/// Who makes a request. A port finds that out before it calls a service.
-///
-/// @param user null for a client that did not say who it is
-/// @param problem why nobody believes the client, or null
-/// @param address where the request came from; null if it came over no connection
-public record Caller(
-        @Nullable String user, @Nullable Problem problem, @Nullable SocketAddress address) {
-    /// The member itself.
-    public static final Caller MEMBER = new Caller(Authorization.MEMBER, null, null);
+/// On whose behalf the [ReplicatedStore] does something, and at whose expense. Thread-safe.
+public interface Caller {
+    /// Whose permissions apply.
+    Principal principal();
 
-    public static final Caller NOBODY = new Caller(null, null, null);
+    /// Has the client cancelled the request, or disconnected? Its remaining work is dropped then.
+    boolean isCancelled();
 
-    /// Where a service finds its caller, while it is being called. Later, and on other threads, it
-    /// is nobody.
-    public static final Context.Key<Caller> KEY = Context.keyWithDefault("balsa.caller", NOBODY);
+    /// The event loop of the client's connection; null for a client in this process.
+    @Nullable Executor eventLoop();
 
-    /// A command in the name of this caller.
-    Command command(Command plain) {
-        return user == null ? plain : new ByUser(user, plain);
-    }
+    /// Runs an expensive task on a worker thread, in the caller's turn. Fails with a
+    /// [RequestFailure] if the task was dropped.
+    <T> CompletableFuture<T> compute(Callable<T> task);
+
+    /// The same for the check of a transaction, which every member will repeat on its apply thread.
+    /// The caller pays for that, too.
+    ///
+    /// @param keys the most that the transaction may look at
+    <T> CompletableFuture<T> rehearse(long keys, Callable<T> task);
 }

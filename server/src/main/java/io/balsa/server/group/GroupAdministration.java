@@ -13,6 +13,7 @@ import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
+import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.group.GroupRequest.AddLearner;
 import io.balsa.server.group.GroupRequest.Conditional;
 import io.balsa.server.group.GroupRequest.Transfer;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -51,6 +53,11 @@ public final class GroupAdministration {
         return node.watch(listener);
     }
 
+    /// Has this member received a Raft message since it started?
+    public boolean wasContacted() {
+        return node.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0;
+    }
+
     /// Creates a group. Completes when this member has the membership on its disk and, if it is
     /// alone, leads.
     ///
@@ -71,11 +78,16 @@ public final class GroupAdministration {
     }
 
     /// Changes the group. Completes with the new membership.
-    public CompletableFuture<MembershipEntry> ask(Conditional asked) {
+    ///
+    /// @param isCancelled ends the retries
+    public CompletableFuture<MembershipEntry> ask(Conditional asked, BooleanSupplier isCancelled) {
         var changed =
                 new RetryingRequest<MembershipEntry, MembershipEntry>(
                                 deadlines,
-                                () -> attempt(asked),
+                                () ->
+                                        isCancelled.getAsBoolean()
+                                                ? failedFuture(RequestFailure.cancelled())
+                                                : attempt(asked),
                                 (entry, answer) -> answer.complete(entry),
                                 asked.expected() == null
                                         ? RetryingRequest.Kind.MEMBERSHIP_CHANGE

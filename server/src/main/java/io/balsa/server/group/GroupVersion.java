@@ -1,6 +1,5 @@
 package io.balsa.server.group;
 
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
@@ -17,15 +16,9 @@ import java.util.stream.Collectors;
 /// @param versions what the programs of other members understand; empty for members that this one
 ///   was not connected to since it started
 public record GroupVersion(ReplicatedStore store, Function<MemberId, OptionalInt> versions) {
-    /// Carries out a command.
-    ///
-    /// @param version the version of [KvStore#VERSION] that brought it
-    public CompletableFuture<StoreAnswer> execute(Command command, int version) {
-        return reach(version).thenCompose(_ -> store.execute(command));
-    }
-
-    /// Completes when the group has a version, or fails when not all members understand it.
-    CompletableFuture<?> reach(int version) {
+    /// Completes when the cluster has a version ([KvStore#VERSION]), or fails when not all members
+    /// understand it.
+    public CompletableFuture<?> reach(int version) {
         return store.ask(KvStore::version, Consistency.LOCAL)
                 .thenCompose(present ->
                         present >= version
@@ -42,7 +35,7 @@ public record GroupVersion(ReplicatedStore store, Function<MemberId, OptionalInt
                         .map(MemberId::toString)
                         .collect(Collectors.joining(", "));
         return older.isEmpty()
-                ? store.execute(new RaiseVersion(version))
+                ? store.executeAsCluster(new RaiseVersion(version))
                 : CompletableFuture.failedFuture(
                         RequestFailure.refused(
                                 FailureCategory.REFUSED,

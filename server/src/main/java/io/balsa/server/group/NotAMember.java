@@ -32,6 +32,11 @@ public final class NotAMember {
         };
     }
 
+    /// Has this member never heard of a cluster?
+    public static boolean isBlank(RaftState state) {
+        return NO_GROUP.equals(obstacle(state)) && state.term() == 0;
+    }
+
     /// Was this member removed, and leads no more?
     public static boolean isOut(RaftState state) {
         return state.membershipStatus() == MembershipStatus.REMOVED

@@ -29,7 +29,8 @@ public final class RequestDeadlines {
         this.patienceNanos = patienceNanos;
     }
 
-    long patienceNanos() {
+    /// The timeout of a request.
+    public long patienceNanos() {
         return patienceNanos;
     }
 
@@ -47,9 +48,9 @@ public final class RequestDeadlines {
         underWay.remove(request);
     }
 
-    /// Runs `retry` after a delay.
-    void later(Runnable retry, long delayNanos) {
-        var _ = clock.schedule(retry, delayNanos, NANOSECONDS);
+    /// Runs a short task after a delay.
+    public void later(Runnable task, long delayNanos) {
+        var _ = clock.schedule(task, delayNanos, NANOSECONDS);
     }
 
     private void lookLater() {

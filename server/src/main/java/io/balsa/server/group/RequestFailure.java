@@ -17,7 +17,9 @@ public final class RequestFailure extends Exception {
 
     private final FailureCategory category;
     private final Outcome outcome;
-    private final transient @Nullable ChangeRefusal refusal;
+
+    /// The [Problem] or [ChangeRefusal] behind it, if there is one.
+    private final transient @Nullable Object reason;
 
     /// Whether a failed request was carried out.
     public enum Outcome {
@@ -34,14 +36,11 @@ public final class RequestFailure extends Exception {
     }
 
     private RequestFailure(
-            FailureCategory category,
-            String message,
-            Outcome outcome,
-            @Nullable ChangeRefusal refusal) {
+            FailureCategory category, String message, Outcome outcome, @Nullable Object reason) {
         super(message, null, false, false);
         this.category = category;
         this.outcome = outcome;
-        this.refusal = refusal;
+        this.reason = reason;
     }
 
     /// The failure of an invalid request.
@@ -54,13 +53,24 @@ public final class RequestFailure extends Exception {
         return new RequestFailure(category, message, Outcome.REFUSED);
     }
 
+    /// The failure of a request that was dropped before it could take effect.
+    public static RequestFailure dropped(FailureCategory category, String message) {
+        return new RequestFailure(category, message, Outcome.NOT_DONE);
+    }
+
+    /// The failure of a request whose client no longer waits for it.
+    public static RequestFailure cancelled() {
+        return dropped(FailureCategory.TIMED_OUT, "the client has cancelled the request");
+    }
+
     /// The failure of a request that the store refuses.
     public static RequestFailure of(Problem problem) {
-        return refused(FailureCategory.of(problem), problem.message());
+        return new RequestFailure(
+                FailureCategory.of(problem), problem.message(), Outcome.REFUSED, problem);
     }
 
     /// A failure that names the limit as in the configuration.
-    static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
+    public static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
         var part = sizeViolation.part().name().toLowerCase(Locale.ROOT);
         var message =
                 "%s: %s %d bytes, limits.%s_bytes_max is %d"
@@ -141,15 +151,22 @@ public final class RequestFailure extends Exception {
 
     /// The same failure, of a request whose earlier attempt may have happened.
     RequestFailure orWorse(boolean mayHaveHappened) {
-        return mayHaveHappened == mayHaveHappened()
+        return !mayHaveHappened || mayHaveHappened()
                 ? this
                 : new RequestFailure(
-                        category, String.valueOf(getMessage()), Outcome.UNKNOWN, refusal);
+                        category, String.valueOf(getMessage()), Outcome.UNKNOWN, reason);
+    }
+
+    /// The same failure, of a request whose write was applied or may have been.
+    public static Throwable afterWrite(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                ? known.orWorse(true)
+                : failure;
     }
 
     /// The same failure with another message.
     RequestFailure withMessage(String message) {
-        return new RequestFailure(category, message, outcome, refusal);
+        return new RequestFailure(category, message, outcome, reason);
     }
 
     public FailureCategory category() {
@@ -168,11 +185,19 @@ public final class RequestFailure extends Exception {
 
     /// The leader, if this member knows it and the request needs it.
     public @Nullable MemberId leader() {
-        return refusal instanceof ChangeRefusal.NotLeader(var leader) ? leader : null;
+        return reason instanceof ChangeRefusal.NotLeader(var leader) ? leader : null;
     }
 
     /// Why the group was not changed; null if the request failed for another reason.
     public @Nullable ChangeRefusal refusal() {
-        return refusal;
+        return reason instanceof ChangeRefusal refusal ? refusal : null;
+    }
+
+    /// Why the store refused a request that ended with `failure`; null if it failed otherwise.
+    public static @Nullable Problem problem(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                        && known.reason instanceof Problem problem
+                ? problem
+                : null;
     }
 }

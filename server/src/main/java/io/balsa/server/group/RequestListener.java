@@ -1,6 +1,6 @@
 package io.balsa.server.group;
 
-/// Is told the result of each request to the [ReplicatedStore].
+/// Is told the result of each request for keys.
 @FunctionalInterface
 public interface RequestListener {
     /// The kinds of requests.

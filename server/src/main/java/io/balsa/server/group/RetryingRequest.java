@@ -125,10 +125,41 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private void succeed(@Nullable R result) {
         deadlines.remove(this);
         try {
-            delivery.accept(result, answer);
+            delivery.accept(result, isInDoubt() ? doubtful() : answer);
         } catch (RuntimeException | Error failure) { // Such as: no more threads can be started.
             answer.completeExceptionally(failure);
         }
+    }
+
+    private synchronized boolean isInDoubt() {
+        return mayHaveHappened && kind == Kind.DEDUPLICATED_WRITE;
+    }
+
+    /// If the store refuses a retry without looking into its session, that says nothing about the
+    /// earlier attempt. A client that took it for a refusal of the write would send it again as a
+    /// new one.
+    private CompletableFuture<A> doubtful() {
+        var ofRetry = new CompletableFuture<A>();
+        var _ =
+                ofRetry.whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        answer.complete(result);
+                    } else {
+                        answer.completeExceptionally(
+                                isBeforeSession(failure)
+                                        ? RequestFailure.afterWrite(failure)
+                                        : failure);
+                    }
+                });
+        return ofRetry;
+    }
+
+    private static boolean isBeforeSession(Throwable failure) {
+        return failure instanceof RequestFailure known
+                && switch (known.category()) {
+                    case SESSION_LOST, UNAUTHENTICATED, PERMISSION_DENIED -> true;
+                    default -> false;
+                };
     }
 
     private void onFailure(RequestFailure failure, boolean isWorthAnotherTry) {

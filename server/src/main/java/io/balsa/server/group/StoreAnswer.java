@@ -15,44 +15,47 @@ import io.balsa.raft.core.EntryId;
 
 import java.util.List;
 
-/// The result of a request.
+/// The result of a request that the store has executed.
 ///
 /// @param at the entry of a write; for a read, its term with index 0
-/// @param result the store's result; [KvResult.Rejected] if it refused the request
+/// @param result never [KvResult.Rejected], which is a [RequestFailure]
 public record StoreAnswer(EntryId at, KvResult result) {
-    private static final int SMALL_PAIRS_MAX = 16;
+    private static final int SMALL_BYTES_MAX = 64 << 10;
+
+    /// Encoding a key-value or a result takes about as long as copying so many bytes.
+    private static final int PART_BYTES = 400;
 
     /// The term of the leader that decided it.
     public long term() {
         return at.term();
     }
 
-    /// Is it encoded so quickly that the thread that applies commands can do it? Others are encoded
-    /// by [LargeAnswerEncoder].
+    /// Is it encoded so quickly that the apply thread or an event loop can do it?
     public boolean isSmall() {
-        return isSmall(result);
+        return cost(result) <= SMALL_BYTES_MAX;
     }
 
-    private static boolean isSmall(KvResult result) {
-        return switch (result) {
-            case RangeResult range -> isSmall(range.pairs());
-            case DeleteResult delete -> isSmall(delete.previous());
-            case TxnResult txn ->
-                    txn.results().size() <= 1
-                            && txn.results().stream().allMatch(StoreAnswer::isSmall);
-            case PutResult(_, var previous) -> previous == null || isSmall(List.of(previous));
-            case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ -> true;
-        };
+    private static long cost(KvResult result) {
+        return PART_BYTES
+                + switch (result) {
+                    case RangeResult range -> cost(range.pairs());
+                    case DeleteResult delete -> cost(delete.previous());
+                    case TxnResult txn -> txn.results().stream().mapToLong(StoreAnswer::cost).sum();
+                    case PutResult(_, var previous) -> previous == null ? 0 : previous.bytes();
+                    case AuthResult _,
+                            CompactResult _,
+                            LeaseResult _,
+                            SettingResult _,
+                            Rejected _ ->
+                            0;
+                };
     }
 
-    private static boolean isSmall(List<KeyValue> pairs) {
-        if (pairs.size() > SMALL_PAIRS_MAX) {
-            return false;
+    private static long cost(List<KeyValue> pairs) {
+        var cost = (long) PART_BYTES * pairs.size();
+        for (var i = 0; i < pairs.size() && cost <= SMALL_BYTES_MAX; i++) {
+            cost += pairs.get(i).bytes();
         }
-        var bytes = 0L;
-        for (var pair : pairs) {
-            bytes += pair.key().size() + pair.value().size();
-        }
-        return bytes <= LargeAnswerEncoder.SMALL_BYTES_MAX;
+        return cost;
     }
 }

@@ -4,6 +4,8 @@ import io.balsa.kv.store.command.TraceContext;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.Executor;
+
 /// Traces writes through the group.
 @FunctionalInterface
 public interface WriteTracer {
@@ -12,6 +14,11 @@ public interface WriteTracer {
 
     /// A write is about to be proposed. Returns null if it is not traced.
     @Nullable Write begin();
+
+    /// An executor whose tasks belong to the trace of the request that this thread is serving.
+    default Executor inCurrentTrace(Executor executor) {
+        return executor;
+    }
 
     /// A traced write.
     interface Write {

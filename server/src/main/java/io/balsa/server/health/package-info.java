@@ -1,6 +1,6 @@
 /// Health checks: can the member serve requests, and do its process and its disk work?
 ///
-/// Start with [Readiness] and [DiskProbe].
+/// Start with [Readiness], [ApplyProbe] and [DiskProbe].
 @NullMarked
 package io.balsa.server.health;
 

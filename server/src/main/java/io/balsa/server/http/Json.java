@@ -107,8 +107,8 @@ public final class Json {
                                 reason(broken)));
     }
 
-    /// The parser would accept some invalid UTF-8.
-    private static String text(ByteBuffer body) throws BadRequest {
+    /// The text of a body. The parser would accept some invalid UTF-8.
+    public static String text(ByteBuffer body) throws BadRequest {
         var rest = body.duplicate();
         try {
             return UTF_8.newDecoder().decode(rest).toString();

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /// Decides which web pages may use the HTTP routes (CORS). Browsers send the site of a page in the
 /// header `Origin`; other programs do not.
@@ -57,16 +56,9 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
         return response.with("access-control-allow-origin", origin).with("vary", "origin");
     }
 
-    /// A host that is no name: whoever owns a name can let it mean this member's address after a
-    /// page was loaded (DNS rebinding).
-    private static final Pattern ADDRESS =
-            Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?");
-
-    /// Was the page served by this member?
+    /// Was the page served by this member? [AllowedHosts] has checked the host.
     private static boolean isOwn(String origin, HttpRequest request) {
-        return request.header("host")
-                .filter(host -> ADDRESS.matcher(host).matches() && origin.endsWith("://" + host))
-                .isPresent();
+        return request.header("host").filter(host -> origin.endsWith("://" + host)).isPresent();
     }
 
     @Override

@@ -1,23 +1,31 @@
 package io.balsa.server.lease;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command.GrantLease;
 import io.balsa.kv.store.Command.RevokeLease;
+import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvResult.LeaseResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.LeaseClock;
 import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.auth.Authorization;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.admission.Work;
+import io.balsa.server.group.Caller;
 import io.balsa.server.group.FailureCategory;
 import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
 import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.pipeline.AuditEvent;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,19 +34,27 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
 /// The leases of the group, for clients of this member. Every member accepts every request.
 ///
-/// Futures fail with a [RequestFailure].
+/// Its methods create the requests for all APIs.
 public final class Leases {
     /// As in etcd: 285 years.
     private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
-    /// So many leases, or keys of a lease, can be listed without a noticeable delay for others.
-    public static final int FEW = 1_000;
+    /// So many keys of a lease are read at a time.
+    private static final int FEW = 1_000;
+
+    /// The leases of a renewal that the audit log names.
+    private static final int LOGGED_MAX = 8;
+
+    /// Whoever knows a lease without keys can revoke it, so the list is for those who may read
+    /// everything.
+    private static final Requirement TO_LIST = Requirement.toRead(KeyRange.ALL);
 
     /// The pause before the next step of a revocation, if there was no memory for it.
     private static final long STEP_DELAY_MILLIS = 50;
@@ -48,10 +64,12 @@ public final class Leases {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    private final StoreRequests requests;
     private final ReplicatedStore store;
     private final Limits limits;
     private final LeaseClock clock;
     private final LeaseRenewalBatcher renewals;
+    private final LeaseQuota quota;
 
     /// The limits for leases.
     ///
@@ -67,42 +85,41 @@ public final class Leases {
     /// A lease as it is now.
     ///
     /// @param remainingMillis until it ends, if it is not renewed
-    /// @param keys the first [#FEW], if they were asked for; see [#keys]
+    /// @param keys empty unless they were requested
     public record Status(long ttlMillis, long remainingMillis, List<Bytes> keys) {
-        /// May there be more keys than these?
-        public boolean mayHaveMore() {
-            return keys.size() == FEW;
+        private static final int SMALL_KEYS_MAX = 16;
+        private static final int SMALL_KEY_BYTES_MAX = 4 << 10;
+
+        /// Is it encoded within microseconds?
+        public boolean isSmall() {
+            return keys.size() <= SMALL_KEYS_MAX
+                    && keys.stream().allMatch(key -> key.size() <= SMALL_KEY_BYTES_MAX);
         }
     }
 
     private Leases(
-            ReplicatedStore store, Limits limits, LeaseClock clock, LeaseRenewalBatcher renewals) {
-        this.store = store;
-        this.limits = limits;
-        this.clock = clock;
-        this.renewals = renewals;
-    }
-
-    /// The same leases for the services of a port: see [ReplicatedStore#forCallers].
-    public Leases forCallers() {
-        return new Leases(store.forCallers(), limits, clock, renewals);
-    }
-
-    /// The same leases, with the permissions of the present caller from now on.
-    public Leases ofThisCaller() {
-        return new Leases(store.ofThisCaller(), limits, clock, renewals);
-    }
-
-    /// Serves leases, and has those revoked whose time is over.
-    ///
-    /// @param tasks runs short tasks until the member stops
-    public static Leases start(
-            ReplicatedStore store,
+            StoreRequests requests,
             LeaseClock clock,
             Limits limits,
             ScheduledExecutorService tasks) {
-        LeaseExpiryTask.start(store, clock, tasks);
-        return new Leases(store, limits, clock, new LeaseRenewalBatcher(store, clock, tasks));
+        this.requests = requests;
+        this.store = requests.store();
+        this.limits = limits;
+        this.clock = clock;
+        this.renewals = new LeaseRenewalBatcher(store, tasks);
+        this.quota = new LeaseQuota(limits.leasesMax(), clock::knows, System::nanoTime);
+    }
+
+    /// Serves leases, and has those revoked that have expired.
+    ///
+    /// @param tasks runs short tasks until the member stops
+    public static Leases start(
+            StoreRequests requests,
+            LeaseClock clock,
+            Limits limits,
+            ScheduledExecutorService tasks) {
+        LeaseExpiryTask.start(requests.store(), clock, tasks);
+        return new Leases(requests, clock, limits, tasks);
     }
 
     /// The shortest TTL, in milliseconds.
@@ -110,71 +127,93 @@ public final class Leases {
         return limits.ttlMillisMin();
     }
 
-    /// Creates a lease. Completes with the granted TTL, as a [LeaseResult].
+    /// Creates a lease. The result is the granted TTL, as a [LeaseResult].
     ///
     /// @param id not 0; see [#newId]
-    public CompletableFuture<StoreAnswer> grant(long id, long ttlMillis) {
+    public Request<StoreAnswer> grant(long id, long ttlMillis) {
         if (ttlMillis > TTL_MILLIS_MAX) {
-            return CompletableFuture.failedFuture(RequestFailure.of(Problem.LEASE_TTL_TOO_LARGE));
+            return Request.invalid(RequestFailure.of(Problem.LEASE_TTL_TOO_LARGE));
         }
-        if (clock.size() >= limits.leasesMax()) {
-            return CompletableFuture.failedFuture(
-                    RequestFailure.refused(
-                            FailureCategory.OVERLOADED,
-                            "too many leases: limits.leases_max is " + limits.leasesMax()));
-        }
-        return store.execute(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
+        var grant =
+                requests.command(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
+        return grant.costing(Work.WRITE, 1)
+                .doing(call -> {
+                    if (clock.size() >= limits.leasesMax()) {
+                        throw RequestFailure.refused(
+                                FailureCategory.OVERLOADED,
+                                "too many leases: limits.leases_max is " + limits.leasesMax());
+                    }
+                    var users = store.auth();
+                    if (users.isEnabled()
+                            && call.principal() instanceof Principal.User(var name, _)
+                            && !users.isRoot(name)) {
+                        quota.check(name);
+                        return grant.action()
+                                .execute(call)
+                                .whenComplete((_, _) -> quota.onGranted(name, id));
+                    }
+                    return grant.action().execute(call);
+                });
     }
 
-    /// An id for a new lease. It is positive, and nobody can guess it: see
-    /// [Authorization#showLeases].
+    /// An id for a new lease. It is positive, and nobody can guess it: whoever knows a lease
+    /// without keys can revoke it.
     public static long newId() {
         return RANDOM.nextLong(1, Long.MAX_VALUE);
     }
 
     /// Deletes a lease with its keys.
-    public CompletableFuture<StoreAnswer> revoke(long id) {
-        return id == 0
-                ? CompletableFuture.failedFuture(RequestFailure.of(Problem.LEASE_NOT_FOUND))
-                : store.execute(new RevokeLease(id)).thenCompose(answer -> finish(id, answer));
+    public Request<StoreAnswer> revoke(long id) {
+        if (id == 0) {
+            return Request.invalid(RequestFailure.of(Problem.LEASE_NOT_FOUND));
+        }
+        return requests.command(new RevokeLease(id))
+                .costing(Work.WRITE, 1)
+                .doing(call ->
+                        store.execute(call, new RevokeLease(id))
+                                .thenCompose(answer -> finish(call, id, answer)));
     }
 
     /// A lease with very many keys ends in several steps. The leader takes them as well, so the
     /// lease may be gone before the next one.
-    private CompletableFuture<StoreAnswer> finish(long id, StoreAnswer last) {
-        return last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0
-                ? nextStep(id, STEP_TRIES_MAX)
-                        .thenCompose(next ->
-                                next.result() instanceof Rejected(var revision, _)
-                                        ? CompletableFuture.completedFuture(gone(next, revision))
-                                        : finish(id, next))
-                : CompletableFuture.completedFuture(last);
+    private CompletableFuture<StoreAnswer> finish(Caller caller, long id, StoreAnswer last) {
+        if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
+            return completedFuture(last);
+        }
+        return nextStep(caller, id, STEP_TRIES_MAX)
+                .thenCompose(next -> finish(caller, id, next))
+                .exceptionallyCompose(failure ->
+                        RequestFailure.problem(failure) == Problem.LEASE_NOT_FOUND
+                                ? store.ask(KvStore::revision, Consistency.LOCAL)
+                                        .thenApply(revision ->
+                                                new StoreAnswer(
+                                                        last.at(),
+                                                        new LeaseResult(revision, List.of(0L))))
+                                : failedFuture(RequestFailure.afterWrite(failure)));
     }
 
     /// The lease has ended already, so its client is told to try again only after a long time.
-    private CompletableFuture<StoreAnswer> nextStep(long id, int tries) {
-        return store.execute(new RevokeLease(id))
+    private CompletableFuture<StoreAnswer> nextStep(Caller caller, long id, int tries) {
+        return store.execute(caller, new RevokeLease(id))
                 .exceptionallyComposeAsync(
                         failure ->
                                 FailureCauses.of(failure) instanceof RequestFailure known
                                                 && known.category() == FailureCategory.OVERLOADED
                                                 && tries > 1
-                                        ? nextStep(id, tries - 1)
-                                        : CompletableFuture.failedFuture(failure),
+                                        ? nextStep(caller, id, tries - 1)
+                                        : failedFuture(failure),
                         CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
     }
 
-    private static StoreAnswer gone(StoreAnswer answer, long revision) {
-        return new StoreAnswer(answer.at(), new LeaseResult(revision, List.of(0L)));
-    }
-
-    /// Gives a lease its full time again. Completes with its TTL, or 0 if there is none, as a
-    /// [LeaseResult].
-    public CompletableFuture<StoreAnswer> renew(long id) {
-        return store.auth().isEnabled()
-                ? store.require((all, user) -> all.change(user, id))
-                        .thenCompose(_ -> renewals.renew(id))
-                : renewals.renew(id);
+    /// Gives leases their full TTL again. The result is a [LeaseResult] with the TTL of each, or 0
+    /// for one that does not exist.
+    public Request<StoreAnswer> renew(List<Long> ids) {
+        return Request.of(call -> renewals.renew(call.principal(), ids))
+                .costing(Work.RENEWAL, Math.max(1, ids.size()))
+                .loggedAs(
+                        AuditEvent.read(
+                                "renew leases",
+                                ids.stream().limit(LOGGED_MAX).map(Long::toHexString).toList()));
     }
 
     /// What is known of something at some revision.
@@ -183,13 +222,19 @@ public final class Leases {
     public record Found<T extends @Nullable Object>(long term, long revision, T value) {}
 
     /// A lease, or null if there is none.
-    public CompletableFuture<Found<@Nullable Status>> status(long id, boolean withKeys) {
-        return store.require((all, user) -> withKeys ? all.show(user, id) : all.knows(user))
-                .thenCompose(_ -> find(id, withKeys));
+    public Request<Found<@Nullable Status>> status(long id, boolean withKeys) {
+        if (!withKeys) {
+            return Request.of(
+                    call -> find(call, Requirement.USER, replica -> status(replica, id, 0)));
+        }
+        return Request.<Found<@Nullable Status>>of(call ->
+                        find(call, toListKeys(id), replica -> status(replica, id, FEW))
+                                .thenCompose(found -> withAllKeys(call, id, found)))
+                .costing(Work.RANGE, 1);
     }
 
-    private CompletableFuture<Found<@Nullable Status>> find(long id, boolean withKeys) {
-        return ask(replica -> status(replica, id, withKeys ? FEW : 0));
+    private static Requirement toListKeys(long lease) {
+        return (authorization, principal) -> authorization.checkLeaseKeys(principal, lease);
     }
 
     private @Nullable Status status(KvStore replica, long id, int keysMax) {
@@ -202,23 +247,66 @@ public final class Leases {
                         keysMax > 0 ? replica.leaseKeys(id, Bytes.EMPTY, keysMax) : List.of());
     }
 
-    /// Some leases of the group.
+    private CompletableFuture<Found<@Nullable Status>> withAllKeys(
+            Caller caller, long id, Found<@Nullable Status> found) {
+        var first = found.value();
+        if (first == null || first.keys().size() < FEW) {
+            return completedFuture(found);
+        }
+        Callable<Found<@Nullable Status>> whole =
+                () ->
+                        new Found<@Nullable Status>(
+                                found.term(), found.revision(), readKeys(caller, id, first));
+        return caller.compute(whole);
+    }
+
+    /// Reads a few keys at a time, so that the apply thread is never busy for long.
+    private Status readKeys(Caller caller, long id, Status first) {
+        var keys = new ArrayList<>(first.keys());
+        for (var next = first.keys(); next.size() == FEW; keys.addAll(next)) {
+            var last = keys.getLast();
+            next =
+                    store.query(
+                                    caller,
+                                    toListKeys(id),
+                                    replica -> replica.leaseKeys(id, last, FEW),
+                                    Consistency.LOCAL)
+                            .join();
+        }
+        return new Status(first.ttlMillis(), first.remainingMillis(), keys);
+    }
+
+    /// The ids of all leases, those that expire first at the beginning.
+    public Request<Found<List<Long>>> list() {
+        return Request.of(this::list).requiring(TO_LIST);
+    }
+
+    private CompletableFuture<Found<List<Long>>> list(Caller caller) {
+        return find(caller, TO_LIST, _ -> clock)
+                .thenCompose(found ->
+                        caller.compute(
+                                () -> new Found<>(found.term(), found.revision(), clock.ids())));
+    }
+
+    /// Some leases of the cluster.
     ///
     /// @param total how many there are in all
     public record Some(int total, Map<Long, Status> leases) {}
 
-    /// Some leases, each with its first keys.
-    public CompletableFuture<Some> some(int leasesMax, int keysMax) {
-        return all().thenComposeAsync(
-                        found -> {
-                            var ids = found.value().ids();
+    /// The first leases of [#list], each with its first keys.
+    public Request<Some> some(int leasesMax, int keysMax) {
+        return list().doing(call ->
+                list(call)
+                        .thenCompose(found -> {
+                            var ids = found.value();
                             var some = ids.subList(0, Math.min(ids.size(), leasesMax));
-                            return store.ask(
+                            return store.query(
+                                    call,
+                                    TO_LIST,
                                     replica ->
                                             new Some(ids.size(), statuses(replica, some, keysMax)),
                                     Consistency.LOCAL);
-                        },
-                        Thread::startVirtualThread);
+                        }));
     }
 
     private Map<Long, Status> statuses(KvStore replica, List<Long> ids, int keysMax) {
@@ -232,28 +320,11 @@ public final class Leases {
         return found;
     }
 
-    /// All keys of a lease, in order. Reads a few at a time, so that nobody else has to wait. Waits
-    /// for them: call it on a virtual thread.
-    ///
-    /// @param first the keys in its [Status]
-    public List<Bytes> keys(long id, List<Bytes> first) {
-        var keys = new ArrayList<>(first);
-        for (var next = first; next.size() == FEW; keys.addAll(next)) {
-            var last = keys.getLast();
-            next = store.ask(replica -> replica.leaseKeys(id, last, FEW), Consistency.LOCAL).join();
-        }
-        return keys;
-    }
-
-    /// The clock of this member, which knows all leases, as soon as it knows of every lease that
-    /// was granted before.
-    public CompletableFuture<Found<LeaseClock>> all() {
-        return store.require(Authorization::showLeases).thenCompose(_ -> ask(_ -> clock));
-    }
-
-    private <T extends @Nullable Object> CompletableFuture<Found<T>> ask(
-            Function<KvStore, T> question) {
-        return store.ask(
+    private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
+            Caller caller, Requirement requirement, Function<KvStore, T> question) {
+        return store.query(
+                caller,
+                requirement,
                 replica ->
                         new Found<>(
                                 store.state().term(), replica.revision(), question.apply(replica)),

@@ -28,8 +28,8 @@ final class DeletionWatch implements WatchClient {
     }
 
     /// @param revision the first at which a deletion counts
-    void start(WatchHub hub, List<Bytes> keys, long revision) {
-        var opened = hub.open(this, this, this, _ -> null);
+    void start(WatchHub hub, Object owner, List<Bytes> keys, long revision) {
+        var opened = hub.open(this, owner, this, _ -> null);
         stream = opened;
         for (var key : keys) {
             opened.create(

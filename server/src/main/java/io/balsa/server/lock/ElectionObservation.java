@@ -7,6 +7,7 @@ import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
 import io.balsa.server.lock.ClientElections.Leader;
+import io.balsa.server.pipeline.Call;
 import io.balsa.server.watch.EventBatch;
 import io.balsa.server.watch.WatchClient;
 import io.balsa.server.watch.WatchOptions;
@@ -25,8 +26,11 @@ import java.util.function.Consumer;
 public final class ElectionObservation implements WatchClient {
     /// Receives the leaders. All calls come one at a time, and must not block.
     public interface Observer {
-        /// Can it receive more? After false, call [#resume] when it can. It then misses nothing.
+        /// Can it receive more? It misses nothing while it cannot.
         boolean isReady();
+
+        /// It must run `listener` whenever it can receive more again.
+        void onReady(Runnable listener);
 
         void onLeader(Leader leader);
 
@@ -37,6 +41,7 @@ public final class ElectionObservation implements WatchClient {
     private static final long NO_WATCH = 0;
 
     private final ClientElections elections;
+    private final Call call;
     private final Bytes queue;
     private final Observer observer;
     private volatile @Nullable WatchStream stream;
@@ -48,24 +53,21 @@ public final class ElectionObservation implements WatchClient {
     private volatile long watch = NO_WATCH;
     private volatile boolean hasLeader;
 
-    ElectionObservation(ClientElections elections, Bytes queue, Observer observer) {
+    ElectionObservation(ClientElections elections, Call call, Bytes queue, Observer observer) {
+        this.call = call;
         this.elections = elections;
         this.queue = queue;
         this.observer = observer;
     }
 
-    public void start() {
-        stream = elections.watches().open(this, this, this, elections.watchObjections());
+    void start() {
+        observer.onReady(() -> onStream(WatchStream::resume));
+        stream = elections.watches().open(this, call.owner(), this, call::checkWatch);
         read();
     }
 
-    /// Goes on after the observer was not ready.
-    public void resume() {
-        onStream(WatchStream::resume);
-    }
-
     /// Ends the observation without telling the observer.
-    public void close() {
+    void close() {
         isOver = true;
         onStream(WatchStream::close);
     }
@@ -80,13 +82,18 @@ public final class ElectionObservation implements WatchClient {
 
     private void read() {
         var _ =
-                elections
-                        .first(queue)
-                        .whenComplete((answer, failure) -> {
+                call.run(
+                                elections
+                                        .first(queue)
+                                        .map(answer -> {
+                                            if (!isOver) {
+                                                onRead(answer);
+                                            }
+                                            return answer;
+                                        }))
+                        .whenComplete((_, failure) -> {
                             if (failure != null) {
                                 end(FailureCauses.of(failure));
-                            } else if (!isOver) {
-                                onRead(answer);
                             }
                         });
     }

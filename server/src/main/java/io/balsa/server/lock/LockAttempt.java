@@ -8,7 +8,6 @@ import io.balsa.kv.store.Compare;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.kv.store.Operation.Put;
 import io.balsa.kv.store.Operation.Txn;
@@ -24,7 +23,7 @@ import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
 import io.balsa.server.lease.Leases;
-import io.balsa.server.port.RequestMemory;
+import io.balsa.server.pipeline.Call;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,11 @@ public final class LockAttempt {
     private static final int WAITING_BYTES = 2 << 10;
 
     private final Locks locks;
-    private final RequestMemory request;
+    private final Call call;
+
+    /// For what a cancellation must not drop: a write that has begun, and the deletion of its key.
+    private final Call detached;
+
     private final CompletableFuture<LockHolder> holder = new CompletableFuture<>();
 
     // Set before the key is written.
@@ -73,20 +76,21 @@ public final class LockAttempt {
 
     private @Nullable DeletionWatch watch;
 
-    /// @param request of the client, of which this keeps only the key while the client waits
-    LockAttempt(Locks locks, RequestMemory request) {
+    /// @param call of the client, of whose request this keeps only the key while the client waits
+    LockAttempt(Locks locks, Call call) {
         this.locks = locks;
-        this.request = request;
+        this.call = call;
+        this.detached = call.detached();
     }
 
     /// Completes when the client holds the lock.
-    public CompletableFuture<LockHolder> holder() {
+    CompletableFuture<LockHolder> holder() {
         return holder;
     }
 
     /// The client does not wait any more, or did not get the answer.
-    public void cancel() {
-        holder.cancel(false);
+    void cancel() {
+        holder.completeExceptionally(RequestFailure.cancelled());
         leave();
     }
 
@@ -108,7 +112,7 @@ public final class LockAttempt {
         key = Bytes.owning(bytes);
         queueBytes = queue.size();
         if (isOwnLease) {
-            then(locks.leases().grant(lease, TTL_MILLIS), _ -> write(value, null));
+            then(call.run(locks.leases().grant(lease, TTL_MILLIS)), _ -> write(value, null));
         } else {
             write(value, null);
         }
@@ -127,8 +131,9 @@ public final class LockAttempt {
                         List.of(Compare.unchangedSince(key, expected)),
                         List.of(new Put(key, value, lease, false)),
                         List.of(RangeQuery.of(KeyRange.of(key))));
+        var request = locks.requests().writeIdempotent(txn);
         then(
-                locks.store().writeRepeatedly(txn),
+                call.run(request.doing(_ -> request.action().execute(detached))),
                 answer -> {
                     var result = (TxnResult) answer.result();
                     if (result.succeeded()) {
@@ -164,7 +169,7 @@ public final class LockAttempt {
                         .limited(2)
                         .projected(Projection.KEYS);
         then(
-                locks.readInTurn(query, consistency),
+                locks.readInTurn(call, query, consistency),
                 answer -> {
                     var last = ((RangeResult) answer.result()).pairs();
                     if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
@@ -191,12 +196,12 @@ public final class LockAttempt {
                 return;
             }
             isDeletedOnLeave = true;
-            hasRoom = watch != null || request.stayOpen(WAITING_BYTES + (long) key.size());
+            hasRoom = watch != null || call.memory().stayOpen(WAITING_BYTES + (long) key.size());
             watch = next;
             locks.addWaiting(this);
         }
         if (hasRoom) {
-            next.start(locks.watches(), List.of(before, key), revision + 1);
+            next.start(locks.watches(), call.owner(), List.of(before, key), revision + 1);
         } else {
             fail(
                     RequestFailure.refused(
@@ -251,9 +256,9 @@ public final class LockAttempt {
 
     private void withdraw() {
         if (isOwnLease) {
-            locks.revoke(lease);
+            locks.revoke(detached, lease);
         } else if (modRevision != 0 && isDeletedOnLeave) {
-            locks.withdraw(key, modRevision);
+            locks.withdraw(detached, key, modRevision);
         }
     }
 
@@ -263,8 +268,7 @@ public final class LockAttempt {
                 question.whenComplete((answer, failure) -> {
                     if (failure != null) {
                         fail(FailureCauses.of(failure));
-                    } else if (answer.result() instanceof Rejected(_, var problem)) {
-                        fail(RequestFailure.of(problem));
+
                     } else {
                         next.accept(answer);
                     }

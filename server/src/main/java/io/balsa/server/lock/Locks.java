@@ -15,9 +15,13 @@ import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.NotAMember;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
 import io.balsa.server.group.StoreAnswer;
 import io.balsa.server.lease.Leases;
-import io.balsa.server.port.RequestMemory;
+import io.balsa.server.pipeline.AuditEvent;
+import io.balsa.server.pipeline.Call;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.server.watch.WatchHub;
 
 import java.util.List;
@@ -35,7 +39,7 @@ import java.util.function.Supplier;
 /// holds the lock. Every other client waits until the key before its own is deleted, so the end of
 /// a key wakes one client. etcd's clients use the same keys.
 ///
-/// Futures fail with a [RequestFailure] or a [LockFailure].
+/// Its requests fail with a [RequestFailure] or a [LockFailure].
 public final class Locks {
     /// How long clients wait without a leader. Then they can ask another member.
     private static final long NO_LEADER_NANOS_MAX = SECONDS.toNanos(10);
@@ -52,70 +56,62 @@ public final class Locks {
     /// The approximate memory of an attempt, without its key.
     private static final int ATTEMPT_BYTES = 500;
 
+    private final StoreRequests requests;
     private final ReplicatedStore store;
     private final WatchHub watches;
     private final Leases leases;
     private final ScheduledExecutorService tasks;
-    private final Semaphore repeatedBytes;
-    private final Set<LockAttempt> waiting;
+    private final Semaphore repeatedBytes = new Semaphore(REPEATED_BYTES_MAX);
+    private final Set<LockAttempt> waiting = ConcurrentHashMap.newKeySet();
 
     private Locks(
-            ReplicatedStore store,
+            StoreRequests requests,
             WatchHub watches,
             Leases leases,
             ScheduledExecutorService tasks) {
-        this.store = store;
+        this.requests = requests;
+        this.store = requests.store();
         this.watches = watches;
         this.leases = leases;
         this.tasks = tasks;
-        this.repeatedBytes = new Semaphore(REPEATED_BYTES_MAX);
-        this.waiting = ConcurrentHashMap.newKeySet();
-    }
-
-    private Locks(Locks all, ReplicatedStore store, Leases leases) {
-        this.store = store;
-        this.watches = all.watches;
-        this.leases = leases;
-        this.tasks = all.tasks;
-        this.repeatedBytes = all.repeatedBytes;
-        this.waiting = all.waiting;
-    }
-
-    /// The same locks, with the permissions of the present caller from now on.
-    Locks ofThisCaller() {
-        return new Locks(this, store.ofThisCaller(), leases.ofThisCaller());
     }
 
     /// Serves locks.
     ///
     /// @param tasks runs short tasks until the member stops
     public static Locks start(
-            ReplicatedStore store,
+            StoreRequests requests,
             WatchHub watches,
             Leases leases,
             ScheduledExecutorService tasks) {
-        var locks = new Locks(store, watches, leases, tasks);
+        var locks = new Locks(requests, watches, leases, tasks);
         var _ = tasks.scheduleWithFixedDelay(locks::look, LOOK_MILLIS, LOOK_MILLIS, MILLISECONDS);
         return locks;
     }
 
-    /// Waits for a lock. Call it while the client's call is handed over ([RequestMemory]). All
-    /// requests with the same lease are one client, which keeps its place in the queue when it asks
-    /// again.
+    /// Waits for a lock, until the call is cancelled. All requests with the same lease are one
+    /// client, which keeps its place in the queue when it sends another.
     ///
     /// @param value what the key of the client contains
     /// @param lease 0 grants one of [LockAttempt#TTL_MILLIS], which nobody renews
-    public LockAttempt acquire(Bytes name, Bytes value, long lease) {
-        var acquisition = new LockAttempt(ofThisCaller(), RequestMemory.KEY.get());
-        acquisition.begin(queue(name), value, lease);
-        return acquisition;
+    public Request<LockHolder> acquire(Bytes name, Bytes value, long lease) {
+        var queue = queue(name);
+        return Request.of(
+                        call -> {
+                            var attempt = new LockAttempt(this, call);
+                            attempt.begin(queue, value, lease);
+                            call.onCancel(attempt::cancel);
+                            return attempt.holder();
+                        })
+                .requiring(Requirement.toRead(KeyRange.prefix(queue)))
+                .loggedAs(AuditEvent.change("lock", name));
     }
 
     /// Gives a lock to the next client.
     ///
     /// @param key of the [LockHolder]
-    public CompletableFuture<StoreAnswer> release(Bytes key) {
-        return store.write(new DeleteRange(KeyRange.of(key), false), null);
+    public Request<StoreAnswer> release(Bytes key) {
+        return requests.write(new DeleteRange(KeyRange.of(key), false), null);
     }
 
     /// What the keys of a lock begin with.
@@ -130,16 +126,16 @@ public final class Locks {
     /// the end of its lease. Does nothing if the client has asked again.
     ///
     /// @param modRevision of the key when the client had asked
-    void withdraw(Bytes key, long modRevision) {
+    void withdraw(Call call, Bytes key, long modRevision) {
         var isUnchanged = List.of(Compare.unchangedSince(key, modRevision));
         var delete = new DeleteRange(KeyRange.of(key), false);
         var txn = new Txn(isUnchanged, List.of(delete), List.of());
-        repeat(() -> store.writeRepeatedly(txn), key.size());
+        repeat(() -> call.run(requests.writeIdempotent(txn)), key.size());
     }
 
     /// Ends the lease of a client that has left, and its key with it.
-    void revoke(long lease) {
-        repeat(() -> leases.revoke(lease), 0);
+    void revoke(Call call, long lease) {
+        repeat(() -> call.run(leases.revoke(lease)), 0);
     }
 
     /// Tries until it succeeds, or until another attempt is useless.
@@ -162,12 +158,13 @@ public final class Locks {
     }
 
     /// Reads a queue. While too many others read, the client keeps its place and waits.
-    CompletableFuture<StoreAnswer> readInTurn(RangeQuery query, Consistency consistency) {
-        return store.read(query, consistency)
+    CompletableFuture<StoreAnswer> readInTurn(
+            Call call, RangeQuery query, Consistency consistency) {
+        return call.run(requests.read(query, consistency))
                 .exceptionallyCompose(failure ->
                         FailureCauses.of(failure) instanceof RequestFailure known
                                         && known.category() == FailureCategory.OVERLOADED
-                                ? later(() -> readInTurn(query, consistency))
+                                ? later(() -> readInTurn(call, query, consistency))
                                 : CompletableFuture.failedFuture(failure));
     }
 
@@ -202,8 +199,8 @@ public final class Locks {
         waiting.remove(acquisition);
     }
 
-    ReplicatedStore store() {
-        return store;
+    StoreRequests requests() {
+        return requests;
     }
 
     WatchHub watches() {

@@ -1,5 +1,7 @@
 package io.balsa.server.metrics;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.Extent;
 import io.balsa.kv.store.LazyResult;
@@ -32,7 +34,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -40,7 +41,6 @@ import java.util.function.Supplier;
 /// All meters of one member, with its `node_id`. Created first, then connected to the parts as they
 /// start. Closed with the member.
 public final class ServerMetrics implements AutoCloseable {
-    private static final Executor ELSEWHERE = Thread::startVirtualThread;
 
     private final PrometheusMeterRegistry registry;
     private final SnapshotMeters snapshotMeters;
@@ -225,20 +225,19 @@ public final class ServerMetrics implements AutoCloseable {
         return moment.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
     }
 
-    /// All metrics in Prometheus' format. Reads the size of the store first.
-    public CompletableFuture<String> text() {
+    /// Measures what only the apply thread can. Never completes exceptionally.
+    public CompletableFuture<Boolean> refresh() {
         var replicated = store.get();
-        if (replicated == null) {
-            return CompletableFuture.supplyAsync(this::scrape, ELSEWHERE);
-        }
-        return replicated
-                .ask(KvStore::extent, Consistency.LOCAL)
-                .thenAccept(extent::set)
-                .exceptionally(_ -> null)
-                .thenApplyAsync(_ -> scrape(), ELSEWHERE);
+        return replicated == null
+                ? completedFuture(false)
+                : replicated
+                        .ask(KvStore::extent, Consistency.LOCAL)
+                        .thenAccept(extent::set)
+                        .handle((_, failure) -> failure == null);
     }
 
-    private String scrape() {
+    /// All metrics in Prometheus' format. Takes milliseconds. Call [#refresh] first.
+    public String scrape() {
         return ReservedMeterNames.restored(registry.scrape());
     }
 

@@ -21,6 +21,8 @@ public interface CallClassifier {
     ///   as `GET /kv/a`
     Classification classify(String endpoint, Credentials credentials);
 
+    /// Whose budgets a request uses, and which.
+    ///
     /// @param owner equal owners are one principal
     /// @param isTrusted false for an unauthenticated client while authentication is enabled. All of
     ///   those together get a quarter of each budget

@@ -18,6 +18,7 @@ import io.grpc.StatusRuntimeException;
 
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.io.InputStream;
 
 /// Answers gRPC calls that fail outside of their service: unreadable messages with
@@ -47,16 +48,21 @@ public final class CallErrorInterceptor implements ServerInterceptor {
     private Status status(String method, RuntimeException failure) {
         if (failure instanceof StatusRuntimeException known) {
             return known.getCause() instanceof InvalidProtocolBufferException broken
-                    ? Status.INVALID_ARGUMENT.withDescription(description(method, broken))
+                    ? malformed(method, broken)
                     : known.getStatus();
         }
         UNEXPECTED.log("could not answer " + method, failure);
         return BUG;
     }
 
+    /// The error for a message that cannot be decoded.
+    public static Status malformed(String method, IOException broken) {
+        return Status.INVALID_ARGUMENT.withDescription(description(method, broken));
+    }
+
     /// Protobuf gives up on a very deep transaction before the service can refuse it. Only the text
     /// of its exception tells that from other failures.
-    private static String description(String method, InvalidProtocolBufferException broken) {
+    private static String description(String method, IOException broken) {
         var reason = String.valueOf(broken.getMessage());
         var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
         return isTransaction && reason.contains("too many levels of nesting")

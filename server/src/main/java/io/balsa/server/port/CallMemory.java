@@ -33,6 +33,10 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// To decompress so many bytes takes about as long as to refuse a call.
     private static final int INFLATED_BYTES_PER_PENALTY = 8 << 10;
 
+    /// gRPC's own services, health and reflection, decode on the event loop. Their requests are
+    /// names.
+    private static final int LIBRARY_MESSAGE_BYTES_MAX = 1 << 10;
+
     /// The packages of etcd's services.
     private static final Set<String> ETCD = Set.of("etcdserverpb", "v3lockpb", "v3electionpb");
 
@@ -86,7 +90,10 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     private CallMemory(PortMemory memory, int messageBytesMax, String method) {
         this.memory = memory;
-        this.messageBytesMax = messageBytesMax;
+        this.messageBytesMax =
+                method.startsWith("grpc.")
+                        ? Math.min(messageBytesMax, LIBRARY_MESSAGE_BYTES_MAX)
+                        : messageBytesMax;
         this.isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
     }
 
@@ -238,6 +245,9 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// follow. All others count until they are answered.
     void handedOver() {
         if (isStream) {
+            if (connection != null && owner != null && !owner.isTrusted()) {
+                connection.client().throttle().penalize(1);
+            }
             request.release();
             sentBytes = 0;
             unpackedBytes = 0;

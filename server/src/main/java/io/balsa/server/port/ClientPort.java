@@ -10,6 +10,7 @@ import io.grpc.Server;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,18 +93,23 @@ public final class ClientPort implements AutoCloseable {
             ClientPortLimits limits)
             throws IOException {
         return open(
-                List.of(address), new Handlers(services, handler), limits, CallClassifier.BY_ADDRESS, null);
+                List.of(address),
+                new Handlers(services, handler),
+                limits,
+                CallClassifier.BY_ADDRESS,
+                null);
     }
 
     /// Starts to listen.
     ///
     /// @param addresses all with the same port. For a single one, it may be 0 for any free one
-/// @param classifier decides whose share of the limits a request uses
+    /// @param classifier decides whose share of the limits a request uses
     /// @param tls for all connections; null for none
     /// @throws IOException if the address cannot be used, for example because another process uses
     ///   it
     public static ClientPort open(
-            List<InetSocketAddress> addresses, Handlers handlers,
+            List<InetSocketAddress> addresses,
+            Handlers handlers,
             ClientPortLimits limits,
             CallClassifier classifier,
             @Nullable NettyTls tls)
@@ -121,6 +127,9 @@ public final class ClientPort implements AutoCloseable {
                         .bossEventLoopGroup(loops.group())
                         .workerEventLoopGroup(loops.group())
                         .withOption(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
+                        .withOption(
+                                ChannelOption.RECVBUF_ALLOCATOR,
+                                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
                         .directExecutor()
                         .addStreamTracerFactory(
                                 CallMemory.factory(memory, limits.grpcMessageBytesMax()))

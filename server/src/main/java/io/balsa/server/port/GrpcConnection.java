@@ -32,6 +32,10 @@ final class GrpcConnection {
     /// protects other clients of the same owner.
     private static final int SHARE = 4;
 
+    /// Without a login a client needs few streams, and each must be cancelled when its connection
+    /// ends.
+    private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
+
     /// A late call is ended after at most this fraction of its time has passed in addition.
     private static final int LOOKS_PER_TIMEOUT = 8;
 
@@ -48,6 +52,7 @@ final class GrpcConnection {
     private final long requestNanosMax;
     private final MemoryBudget requests;
     private final MemoryBudget openCalls;
+    private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
     private final FixedBudget ownAnswers;
     private final ClientConnection client;
     private final Set<CallMemory> arriving = new LinkedHashSet<>();
@@ -86,6 +91,9 @@ final class GrpcConnection {
     /// The memory for a call that stays open. Any thread may call it.
     MemoryBudget openCalls(Classification call) {
         var share = client.memory().openCalls(call);
+        if (!call.isTrusted()) {
+            return untrustedOpenCalls.and(share);
+        }
         return call.reserve() == Reserve.NONE ? openCalls.and(share) : share;
     }
 

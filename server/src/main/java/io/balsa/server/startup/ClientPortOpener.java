@@ -1,17 +1,12 @@
 package io.balsa.server.startup;
 
-import io.balsa.kv.store.auth.AuthState;
+import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.Address;
 import io.balsa.server.OpenPorts;
 import io.balsa.server.StartException;
-import io.balsa.server.auth.AdminGuard;
-import io.balsa.server.auth.AdminToken;
-import io.balsa.server.auth.Authentication;
-import io.balsa.server.auth.Passwords;
-import io.balsa.server.auth.TokenFile;
-import io.balsa.server.auth.UserTokens;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.etcd.EtcdAuth;
 import io.balsa.server.etcd.EtcdCluster;
@@ -23,12 +18,12 @@ import io.balsa.server.etcd.EtcdMaintenance;
 import io.balsa.server.etcd.EtcdWatch;
 import io.balsa.server.etcd.LeaderRequirement;
 import io.balsa.server.etcd.ResponseHeaders;
-import io.balsa.server.etcd.SessionHeader;
 import io.balsa.server.group.GroupVersion;
-import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.http.AllowedHosts;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpResponse;
+import io.balsa.server.http.HttpRoutes;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.LocalMember;
 import io.balsa.server.http.RequestIds;
@@ -39,7 +34,7 @@ import io.balsa.server.http.console.ConsoleRoutes;
 import io.balsa.server.lock.ClientElections;
 import io.balsa.server.lock.Locks;
 import io.balsa.server.metrics.ServerMetrics;
-import io.balsa.server.port.CallClassifier;
+import io.balsa.server.pipeline.Endpoints;
 import io.balsa.server.port.ClientPort;
 import io.balsa.server.port.ClientPortLimits;
 import io.balsa.server.startup.PeerPortOpener.PeerPort;
@@ -65,7 +60,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
@@ -123,25 +117,30 @@ final class ClientPortOpener {
     /// @param address the member's client address, with the actual port; 0 for none
     record Opened(List<BindableService> services, Address address) {}
 
-    Opened open(MemberServices all, ScheduledExecutorService clock) throws StartException {
-        var services = all.forCallers();
+    Opened open(MemberServices services, ScheduledExecutorService clock) throws StartException {
+        var pipeline = services.pipeline();
         var readiness = services.readiness();
-        var addresses = new MemberAddressLookup(config.cluster().name(), urls::address);
+        var errors =
+                new V1Errors(
+                        services.store()::state,
+                        new MemberAddressLookup(config.cluster().name(), urls::address));
         var admin =
                 new AdminService(
-                        services.group(), readiness, addresses, peerPort.address().toString());
-        var access = access(services.store()::auth);
-        var errors = new V1Errors(services.store()::state, addresses);
-        var etcd = detailed(access.authenticated(etcd(services, access, clock)), errors);
+                        services.membership(),
+                        services.requests(),
+                        readiness,
+                        errors,
+                        peerPort.address().toString());
+        var etcd = detailed(etcd(services, clock), errors);
         var grpc = new ArrayList<>(etcd);
-        grpc.addAll(access.authenticated(own(services, addresses)));
+        grpc.add(new KvService(services.requests(), errors).bind(pipeline));
+        grpc.add(new LeaseService(services.leases(), errors).bind(pipeline));
         grpc.replaceAll(service -> followed(service, services.tracing()));
-        grpc.addAll(access.authenticated(List.of(access.guard.protect(admin, AdminService.FREE))));
-        grpc.add(readiness.service());
-        grpc.add(ProtoReflectionServiceV1.newInstance());
+        grpc.add(admin.bind(pipeline));
+        grpc.add(Endpoints.requirePublic(readiness.service()));
+        grpc.add(Endpoints.requirePublic(ProtoReflectionServiceV1.newInstance()));
         if (ports == OpenPorts.ALL) {
-            var handler = access.authentication.around(http(services, etcd, access.guard));
-            listen(services.metrics(), grpc, handler);
+            listen(services, new ClientPort.Handlers(grpc, http(services, etcd)));
         } else {
             clientAddress.set(config.http().listen().withPort(0));
         }
@@ -151,17 +150,18 @@ final class ClientPortOpener {
         return new Opened(grpc, clientAddress.get());
     }
 
-    private void listen(ServerMetrics metrics, List<BindableService> grpc, HttpHandler handler)
+    private void listen(MemberServices services, ClientPort.Handlers handlers)
             throws StartException {
+        var metrics = services.metrics();
         var listen = config.http().listen();
         try {
             var port =
                     parts.keep(
                             ClientPort.open(
                                     config.http().socketAddresses(),
-                                    new ClientPort.Handlers(grpc, handler),
+                                    handlers,
                                     limits(),
-                                    CallClassifier.BY_ADDRESS,
+                                    services.gate().access(),
                                     tls(metrics)));
             metrics.bindCalls(port.calls());
             var _ = port.failure().thenAccept(failure::complete);
@@ -180,66 +180,34 @@ final class ClientPortOpener {
                 .toList();
     }
 
-    private static List<BindableService> own(
-            MemberServices services, MemberAddressLookup addresses) {
-        return List.of(
-                new KvService(services.store(), addresses),
-                new LeaseService(services.leases(), services.store(), addresses));
-    }
-
-    /// Who may do what.
-    private record Access(AdminGuard guard, Authentication authentication, UserTokens tokens) {
-        List<BindableService> authenticated(List<BindableService> services) {
-            return services.stream()
-                    .<BindableService>map(
-                            service -> () -> ServerInterceptors.intercept(service, authentication))
-                    .toList();
-        }
-    }
-
-    private Access access(Supplier<AuthState> users) throws StartException {
-        var token = adminToken();
-        var admits = config.security().admin().admitsCertificates();
-        var tokens = new UserTokens();
-        return new Access(
-                new AdminGuard(token, admits, users),
-                new Authentication(users, tokens, token),
-                tokens);
-    }
-
     private static BindableService followed(BindableService service, @Nullable Tracing tracing) {
         return tracing == null
                 ? service
                 : () -> ServerInterceptors.intercept(service, tracing.calls());
     }
 
-    private List<BindableService> etcd(
-            MemberServices services, Access access, ScheduledExecutorService clock) {
+    private List<BindableService> etcd(MemberServices services, ScheduledExecutorService clock) {
         var store = services.store();
+        var requests = services.requests();
+        var pipeline = services.pipeline();
         var headers = new ResponseHeaders(peerPort.cluster(), config.node().id());
-        var cluster = new EtcdCluster(store, services.group(), headers, urls());
         var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
         var leader =
                 new LeaderRequirement(
                         () -> hasLeader(store.state()),
                         ELECTIONS_WITHOUT_A_LEADER * config.timing().electionMinNanos(),
                         clock);
-        var locks = Locks.start(store, services.watches(), services.leases(), clock);
-        BindableService keys =
-                () -> ServerInterceptors.intercept(new EtcdKv(store, headers), new SessionHeader());
+        var locks = Locks.start(requests, services.watches(), services.leases(), clock);
         return Stream.of(
-                        keys,
-                        new EtcdWatch(services.watches(), store, headers, fragment),
-                        new EtcdLease(services.leases(), headers),
-                        new EtcdLock(locks, headers),
-                        new EtcdElection(new ClientElections(locks), headers),
-                        access.guard.protect(
-                                new EtcdAuth(
-                                        store, headers, parts.keep(new Passwords()), access.tokens),
-                                EtcdAuth.OPEN),
-                        access.guard.protect(cluster, EtcdCluster.FREE),
-                        access.guard.protect(
-                                maintenance(services, store, headers), EtcdMaintenance.FREE))
+                        new EtcdKv(requests, headers).bind(pipeline),
+                        new EtcdWatch(services.watches(), store, headers, fragment).bind(pipeline),
+                        new EtcdLease(services.leases(), headers).bind(pipeline),
+                        new EtcdLock(locks, headers).bind(pipeline),
+                        new EtcdElection(new ClientElections(locks), headers).bind(pipeline),
+                        new EtcdAuth(requests, headers, services.gate().login()).bind(pipeline),
+                        new EtcdCluster(store, services.membership(), headers, urls())
+                                .bind(pipeline),
+                        maintenance(services, headers).bind(pipeline))
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, leader))
                 .toList();
@@ -252,27 +220,18 @@ final class ClientPortOpener {
                 && state.leaderHeardNanosAgo() <= config.timing().electionMinNanos();
     }
 
-    private EtcdMaintenance maintenance(
-            MemberServices services, ReplicatedStore store, ResponseHeaders headers) {
+    private EtcdMaintenance maintenance(MemberServices services, ResponseHeaders headers) {
         var version = new GroupVersion(services.store(), peerPort.transport()::applicationVersion);
         var space =
                 new EtcdMaintenance.Space(
                         config.limits().store().bytesMax(), StoreOpener.sortSpace(config));
-        return new EtcdMaintenance(version, store, services.group(), headers, space);
+        return new EtcdMaintenance(
+                version, services.requests(), services.membership(), headers, space);
     }
 
     private EtcdCluster.Urls urls() {
         var peerScheme = config.security().peers() == null ? "http://" : "https://";
         return new EtcdCluster.Urls(address -> peerScheme + address, urls::of);
-    }
-
-    private @Nullable AdminToken adminToken() throws StartException {
-        var file = config.security().admin().token();
-        try {
-            return file == null ? null : parts.keep(AdminToken.open(file));
-        } catch (TokenFile.UnusableException unusable) {
-            throw new StartException("no admin token: " + unusable.getMessage(), unusable);
-        }
     }
 
     private @Nullable NettyTls tls(ServerMetrics metrics) throws StartException {
@@ -291,8 +250,7 @@ final class ClientPortOpener {
         return NettyTls.listening(credentials, demand, ClientPort.PROTOCOLS);
     }
 
-    private HttpHandler http(
-            MemberServices services, List<BindableService> etcd, AdminGuard guard) {
+    private HttpHandler http(MemberServices services, List<BindableService> etcd) {
         if (!config.http().enabled()) {
             var off = HttpResponse.error(404, "HTTP is switched off here (http.enabled)");
             return _ -> CompletableFuture.completedStage(off);
@@ -303,21 +261,28 @@ final class ClientPortOpener {
                         config.cluster().name(),
                         peerPort.address(),
                         clientAddress::get);
-        var routes =
-                new HttpRouteTable(services, etcd, self, guard, config.metrics().enabled())
-                        .routes();
-        Supplier<Set<String>> members =
-                () -> urls.sites(services.store().state().membership().members());
-        var audit = parts.keep(RecentAuditLines.attached());
-        routes.on(HttpMethod.GET, "/audit", new AuditRoute(services.store(), audit));
+        var routes = new HttpRoutes(services.metrics().http());
+        var api = new HttpApi(routes, services.pipeline());
+        Supplier<Membership> members = () -> services.store().state().membership();
+        new HttpRouteTable(services, etcd, self, config.metrics().enabled()).addTo(api);
+        api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.keep(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
-                routes,
-                config.console(),
-                self.cluster(),
-                () -> urls.reachable(services.store().state().membership()));
+                api, config.console(), self.cluster(), () -> urls.reachable(members.get()));
+        var pages =
+                new WebOrigins(
+                        routes,
+                        config.http().corsOrigins(),
+                        () -> urls.sites(members.get().members()));
+        var hosts =
+                new AllowedHosts(
+                        pages,
+                        config.http().allowedHosts(),
+                        () -> urls.hosts(members.get()),
+                        request ->
+                                Endpoints.isProbe(
+                                        request.method() + " " + request.target().path()));
         var tracing = services.tracing();
-        var pages = new WebOrigins(routes, config.http().corsOrigins(), members);
-        return new RequestIds(tracing == null ? pages : tracing.following(pages));
+        return new RequestIds(tracing == null ? hosts : tracing.following(hosts));
     }
 
     private ClientPortLimits limits() {

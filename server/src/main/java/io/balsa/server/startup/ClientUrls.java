@@ -58,6 +58,19 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
         return sites;
     }
 
+    /// The names under which this member listens, and under which the members know each other.
+    Set<String> hosts(Membership group) {
+        var hosts = new TreeSet<String>();
+        config.http().addresses().forEach(address -> hosts.add(address.host()));
+        hosts.add(config.node().advertised().host());
+        address(config.node().id()).ifPresent(address -> hosts.add(address.host()));
+        for (var member : group.members()) {
+            address(member).ifPresent(address -> hosts.add(address.host()));
+        }
+        group.addresses().values().forEach(peer -> hosts.add(PeerAddress.parse(peer).host()));
+        return hosts;
+    }
+
     private static Set<String> names(String host) {
         return LOOPBACK.contains(host) ? LOOPBACK : Set.of(host);
     }

@@ -1,11 +1,13 @@
 package io.balsa.server.startup;
 
-import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.health.DiskProbe;
 import io.balsa.server.health.Readiness;
 import io.balsa.server.lease.Leases;
 import io.balsa.server.metrics.ServerMetrics;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.server.tracing.Tracing;
 import io.balsa.server.watch.WatchHub;
 
@@ -17,24 +19,21 @@ import org.jspecify.annotations.Nullable;
 /// @param readiness checks whether a linearizable read can be served
 /// @param tracing null if writes are not traced
 record MemberServices(
-        ReplicatedStore store,
-        GroupAdministration group,
+        Gate gate,
+        StoreRequests requests,
+        MembershipRequests membership,
         WatchHub watches,
         Leases leases,
         ServerMetrics metrics,
         DiskProbe disk,
         Readiness readiness,
         @Nullable Tracing tracing) {
-    /// The same for clients, who need permissions: see [ReplicatedStore#forCallers].
-    MemberServices forCallers() {
-        return new MemberServices(
-                store.forCallers(),
-                group,
-                watches,
-                leases.forCallers(),
-                metrics,
-                disk,
-                readiness,
-                tracing);
+
+    ReplicatedStore store() {
+        return requests.store();
+    }
+
+    Pipeline pipeline() {
+        return gate.pipeline();
     }
 }

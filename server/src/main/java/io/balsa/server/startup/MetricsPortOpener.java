@@ -2,6 +2,7 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.StartException;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRoutes;
@@ -31,8 +32,9 @@ record MetricsPortOpener(ServerConfig config, OpenResources parts) {
         var metrics = services.metrics();
         var routes = new HttpRoutes(metrics.http());
         var json = new OpenraftMetrics(services.store()::state);
-        routes.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
-        HealthRoutes.addProbes(routes, services.store(), services.disk(), services.readiness());
+        var api = new HttpApi(routes, services.pipeline());
+        api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
+        HealthRoutes.addProbes(api, services.store(), services.disk(), services.readiness());
         var usual = ClientPortLimits.defaults();
         var connections = FileDescriptors.ofProcess().metrics(usual.connectionsMax());
         var limits = usual.withConnectionsMax(connections).withMemory(Memory.ofHeap(1, 5));

@@ -7,10 +7,12 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.LazyResult;
 import io.balsa.kv.store.LeaseClock;
 import io.balsa.kv.store.command.RequestValidation;
+import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.Address;
 import io.balsa.server.OpenPorts;
@@ -26,13 +28,15 @@ import io.balsa.server.group.GroupVersion;
 import io.balsa.server.group.LargeStoreVersion;
 import io.balsa.server.group.NotAMember;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.ReplicatedStore.Replica;
 import io.balsa.server.group.RequestDeadlines;
 import io.balsa.server.group.StoreQuota;
+import io.balsa.server.group.WriteTracer;
 import io.balsa.server.health.DiskProbe;
 import io.balsa.server.health.Readiness;
 import io.balsa.server.lease.Leases;
 import io.balsa.server.metrics.ServerMetrics;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.server.startup.PeerPortOpener.PeerPort;
 import io.balsa.server.tracing.Tracing;
 import io.balsa.server.watch.WatchHub;
@@ -102,23 +106,29 @@ public final class StartupSequence {
         // Closes after the client port, so no client waits for a request that is not repeated.
         var clock = clock();
         var deadlines = deadlines(clock);
-        var strict = replicated(new Replica(node, replica), metrics, deadlines);
-        var plain = config.raft().options().hasLease() ? strict.withLeaseReads() : strict;
-        var store = tracing == null ? plain : plain.following(tracing.writes());
+        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(replica));
         metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
         metrics.bindSnapshots(disks.snapshots()::chain);
-        LargeStoreVersion.start(new GroupVersion(strict, transport::applicationVersion), clock);
-        maintain(strict, disks.cluster(), metrics, clock);
-        var leases = Leases.start(strict, leaseClock, leaseLimits(), clock);
-        var group = new GroupAdministration(node, deadlines);
+        LargeStoreVersion.start(new GroupVersion(store, transport::applicationVersion), clock);
+        maintain(store, disks.cluster(), metrics, clock);
+        var requests =
+                new StoreRequests(
+                        store,
+                        new RequestValidation(config.limits().requests()),
+                        metrics.storeListener());
         var peerAddress = config.node().listen().withPort(transport.port());
         var peerPort = new PeerPort(disks.cluster(), reached(peerAddress), transport);
-        var disk = new DiskProbe(config.node().dataDirectory());
-        var readiness = new Readiness(store);
-        var watches = watches(node, replica, metrics);
         var services =
                 new MemberServices(
-                        store, group, watches, leases, metrics, disk, readiness, tracing);
+                        Gate.open(config, parts, store, clock, deadlines.patienceNanos()),
+                        requests,
+                        membership(node, deadlines),
+                        watches(node, replica, metrics),
+                        Leases.start(requests, leaseClock, leaseLimits(), clock),
+                        metrics,
+                        new DiskProbe(config.node().dataDirectory()),
+                        new Readiness(store),
+                        tracing);
         loading.join();
         var clients = openForClients(services, peerPort, clock);
         return new OpenedMember(
@@ -159,16 +169,31 @@ public final class StartupSequence {
         return new RequestDeadlines(clock, patience);
     }
 
-    private ReplicatedStore replicated(
-            Replica replica, ServerMetrics metrics, RequestDeadlines deadlines) {
-        var deletions =
+    private ReplicatedStore.Options storeOptions(KvStore replica) {
+        return new ReplicatedStore.Options(
+                config.limits().requests().work(),
                 config.storage().engine() == Engine.MEMORY
                         ? DeletionLimit.NONE
-                        : new DeletionLimit(
-                                config.history().bytes(), replica.store()::largestPairOnDisk);
-        var validation = new RequestValidation(config.limits().requests());
-        return new ReplicatedStore(
-                replica, validation, metrics.storeListener(), deadlines, deletions);
+                        : new DeletionLimit(config.history().bytes(), replica::largestPairOnDisk),
+                config.raft().options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
+                tracing == null ? WriteTracer.NOTHING : tracing.writes());
+    }
+
+    /// If only administrators may found a cluster, they are trusted to know that there is none.
+    private MembershipRequests membership(RaftNode<?> node, RequestDeadlines deadlines) {
+        var admin = config.security().admin();
+        var hasListened = new CompletableFuture<Boolean>();
+        if (admin.token() != null || admin.admitsCertificates()) {
+            hasListened.complete(true);
+        } else {
+            var nanos =
+                    TransportTiming.DEFAULT.backoffMaxNanos() + config.timing().electionMinNanos();
+            deadlines.later(() -> hasListened.complete(true), nanos);
+        }
+        return new MembershipRequests(
+                new GroupAdministration(node, deadlines),
+                config.cluster().isJoining(),
+                hasListened);
     }
 
     private Leases.Limits leaseLimits() {

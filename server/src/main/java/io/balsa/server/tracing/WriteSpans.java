@@ -9,6 +9,8 @@ import io.opentelemetry.context.Context;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.Executor;
+
 /// Traces writes from their proposal to the group's answer.
 record WriteSpans(Tracer tracer) implements WriteTracer {
     @Override
@@ -19,6 +21,11 @@ record WriteSpans(Tracer tracer) implements WriteTracer {
         }
         var proposed = tracer.spanBuilder("proposed").setParent(Context.current()).startSpan();
         return proposed.getSpanContext().isSampled() ? new Proposed(proposed, request) : null;
+    }
+
+    @Override
+    public Executor inCurrentTrace(Executor executor) {
+        return Context.current().wrap(executor);
     }
 
     private record Proposed(Span span, RequestSpans request) implements Write {

@@ -1,103 +1,121 @@
 package io.balsa.server.v1;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
+import io.balsa.server.auth.UserTokens;
+import io.balsa.server.binding.GrpcService;
+import io.balsa.server.binding.ServerStream;
 import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupRequest.Conditional;
 import io.balsa.server.health.Readiness;
-import io.balsa.server.port.GrpcReplies;
-import io.balsa.wire.v1.AddLearnerRequest;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.wire.v1.AdminServiceGrpc;
-import io.balsa.wire.v1.ChangeMembershipRequest;
 import io.balsa.wire.v1.InitRequest;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.MembershipResponse;
-import io.balsa.wire.v1.MoveRequest;
-import io.balsa.wire.v1.PromoteRequest;
-import io.balsa.wire.v1.RemoveRequest;
-import io.balsa.wire.v1.SnapshotRequest;
+import io.balsa.wire.v1.RotateTokenKeyResponse;
 import io.balsa.wire.v1.SnapshotResponse;
-import io.balsa.wire.v1.StatusRequest;
 import io.balsa.wire.v1.TransferRequest;
 import io.balsa.wire.v1.TransferResponse;
-import io.balsa.wire.v1.WatchRequest;
+import io.grpc.BindableService;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// The gRPC service for administration of this member and its group.
-public final class AdminService extends AdminServiceGrpc.AdminServiceImplBase
-        implements AutoCloseable {
-    /// The full names of the methods that only read, and that every client may use.
-    public static final Set<String> FREE =
-            Set.of(
-                    AdminServiceGrpc.getStatusMethod().getFullMethodName(),
-                    AdminServiceGrpc.getWatchMethod().getFullMethodName());
-
-    /// Each watcher costs a message for every change.
-    private static final int WATCHERS_MAX = 1_000;
+/// The gRPC service for the administration of this member and its cluster.
+public final class AdminService implements AutoCloseable {
+    /// Each watcher costs a message for every change. The limit is for each owner of a budget.
+    private static final int WATCHERS_MAX = 64;
 
     private final GroupAdministration group;
+    private final MembershipRequests changes;
+    private final StoreRequests requests;
     private final Readiness readiness;
     private final String peerAddress;
     private final V1Errors errors;
-    private final GrpcReplies replies;
     private final AdminResponses responses;
-    private final Set<StatusWatcher> watchers = ConcurrentHashMap.newKeySet();
 
-    /// The service of one member.
-    ///
+    /// The watchers, with their owners.
+    private final Map<StatusWatcher, Object> watchers = new ConcurrentHashMap<>();
+
     /// @param peerAddress the member's address for other members
     public AdminService(
-            GroupAdministration group,
+            MembershipRequests changes,
+            StoreRequests requests,
             Readiness readiness,
-            MemberAddressLookup addresses,
+            V1Errors errors,
             String peerAddress) {
-        this.group = group;
+        this.group = changes.group();
+        this.changes = changes;
+        this.requests = requests;
         this.readiness = readiness;
         this.peerAddress = peerAddress;
-        this.errors = new V1Errors(group::state, addresses);
-        this.replies = new GrpcReplies(errors::of);
-        this.responses = new AdminResponses(addresses);
+        this.errors = errors;
+        this.responses = new AdminResponses(errors.addresses());
     }
 
-    @Override
-    public void status(StatusRequest request, StreamObserver<MemberStatus> client) {
-        replies.answer(client, responses.of(group.state(), readiness.isReady()));
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, AdminServiceGrpc.getServiceDescriptor(), errors::of)
+                .unary(AdminServiceGrpc.getStatusMethod(), _ -> Request.immediate(this::status))
+                .serverStreaming(AdminServiceGrpc.getWatchMethod(), (_, client) -> watch(client))
+                .unary(AdminServiceGrpc.getInitMethod(), this::init)
+                .unary(
+                        AdminServiceGrpc.getAddLearnerMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getPromoteMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getChangeMembershipMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getRemoveMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getMoveMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(AdminServiceGrpc.getTransferMethod(), this::transfer)
+                .unary(AdminServiceGrpc.getSnapshotMethod(), _ -> snapshot())
+                .unary(AdminServiceGrpc.getRotateTokenKeyMethod(), _ -> rotateTokenKey());
     }
 
-    @Override
-    public void watch(WatchRequest request, StreamObserver<MemberStatus> client) {
-        if (watchers.size() >= WATCHERS_MAX) {
-            client.onError(errors.tooMany("clients that watch", WATCHERS_MAX));
-            return;
-        }
-        var call = (ServerCallStreamObserver<MemberStatus>) client;
-        var watcher = new StatusWatcher(call, watchers::remove);
-        watchers.add(watcher);
-        watcher.follow(group, () -> responses.of(group.state(), readiness.isReady()));
+    private MemberStatus status() {
+        return responses.of(group.state(), readiness.isReady());
+    }
+
+    private Request<StatusWatcher> watch(ServerStream<MemberStatus> client) {
+        return Request.of(call -> {
+            if (Collections.frequency(watchers.values(), call.owner()) >= WATCHERS_MAX) {
+                throw errors.tooMany("watches of the status by one client", WATCHERS_MAX);
+            }
+            var watcher = new StatusWatcher(client, watchers::remove);
+            watchers.put(watcher, call.owner());
+            watcher.follow(group, this::status);
+            return completedFuture(watcher);
+        });
     }
 
     /// Ends the streams of all watchers.
     @Override
     public void close() {
-        watchers.forEach(watcher -> watcher.fail(errors.stopping()));
+        watchers.keySet().forEach(watcher -> watcher.fail(errors.stopping()));
     }
 
-    @Override
-    public void init(InitRequest request, StreamObserver<MembershipResponse> client) {
-        replies.answer(
-                client,
-                () -> group.found(read(() -> first(request.getMembersList()))),
-                this::membership);
+    private Request<MembershipResponse> init(InitRequest request) throws StatusException {
+        return changes.found(valid(() -> first(request.getMembersList()))).map(this::membership);
     }
 
     private SortedMap<MemberId, String> first(List<io.balsa.wire.v1.MemberAddress> members) {
@@ -109,42 +127,12 @@ public final class AdminService extends AdminServiceGrpc.AdminServiceImplBase
         return first;
     }
 
-    @Override
-    public void addLearner(AddLearnerRequest request, StreamObserver<MembershipResponse> client) {
-        change(client, () -> AdminRequests.of(request));
-    }
-
-    @Override
-    public void promote(PromoteRequest request, StreamObserver<MembershipResponse> client) {
-        change(client, () -> AdminRequests.of(request));
-    }
-
-    @Override
-    public void changeMembership(
-            ChangeMembershipRequest request, StreamObserver<MembershipResponse> client) {
-        change(client, () -> AdminRequests.of(request));
-    }
-
-    @Override
-    public void remove(RemoveRequest request, StreamObserver<MembershipResponse> client) {
-        change(client, () -> AdminRequests.of(request));
-    }
-
-    @Override
-    public void move(MoveRequest request, StreamObserver<MembershipResponse> client) {
-        change(client, () -> AdminRequests.of(request));
-    }
-
-    private void change(StreamObserver<MembershipResponse> client, Supplier<Conditional> wanted) {
-        replies.answer(client, () -> ask(wanted), this::membership);
-    }
-
-    private CompletableFuture<MembershipEntry> ask(Supplier<Conditional> wanted)
+    private Request<MembershipResponse> change(Supplier<Conditional> wanted)
             throws StatusException {
-        return group.ask(read(wanted));
+        return changes.request(valid(wanted)).map(this::membership);
     }
 
-    private <T> T read(Supplier<T> request) throws StatusException {
+    private <T> T valid(Supplier<T> request) throws StatusException {
         try {
             return request.get();
         } catch (IllegalArgumentException wrong) {
@@ -158,28 +146,27 @@ public final class AdminService extends AdminServiceGrpc.AdminServiceImplBase
                 .build();
     }
 
-    @Override
-    public void transfer(TransferRequest request, StreamObserver<TransferResponse> client) {
-        replies.answer(client, () -> ask(() -> AdminRequests.of(request)), _ -> transferred());
+    private Request<TransferResponse> transfer(TransferRequest request) throws StatusException {
+        return changes.request(valid(() -> AdminRequests.of(request)))
+                .map(_ -> {
+                    var status = status();
+                    var response = TransferResponse.newBuilder().setTerm(status.getTerm());
+                    return (status.hasLeader() ? response.setLeader(status.getLeader()) : response)
+                            .build();
+                });
     }
 
-    private TransferResponse transferred() {
-        var status = responses.of(group.state(), false);
-        var answer = TransferResponse.newBuilder().setTerm(status.getTerm());
-        if (status.hasLeader()) {
-            answer.setLeader(status.getLeader());
-        }
-        return answer.build();
-    }
-
-    @Override
-    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
-        replies.answer(
-                client,
-                group::snapshot,
-                entry ->
+    private Request<SnapshotResponse> snapshot() {
+        return Request.of(_ -> group.snapshot())
+                .map(entry ->
                         SnapshotResponse.newBuilder()
                                 .setSnapshot(AdminResponses.entry(entry))
                                 .build());
+    }
+
+    private Request<RotateTokenKeyResponse> rotateTokenKey() {
+        return requests.command(
+                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(UserTokens.newKey())))
+                .map(_ -> RotateTokenKeyResponse.getDefaultInstance());
     }
 }

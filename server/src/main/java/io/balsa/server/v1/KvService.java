@@ -1,86 +1,92 @@
 package io.balsa.server.v1;
 
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.Operation;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.binding.GrpcService;
 import io.balsa.server.etcd.ByteStrings;
-import io.balsa.server.group.ReplicatedStore;
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.StoreAnswer;
-import io.balsa.server.port.EventLoops;
-import io.balsa.server.port.GrpcReplies;
+import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
+import io.grpc.BindableService;
 import io.grpc.StatusException;
-import io.grpc.stub.StreamObserver;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// The gRPC service for keys, with a single method for all operations.
-public final class KvService extends KVServiceGrpc.KVServiceImplBase {
-    private final ReplicatedStore store;
-    private final V1Errors errors;
-    private final GrpcReplies replies;
+public record KvService(StoreRequests requests, V1Errors errors) {
 
-    public KvService(ReplicatedStore store, MemberAddressLookup addresses) {
-        this.store = store;
-        this.errors = new V1Errors(store::state, addresses);
-        this.replies = new GrpcReplies(errors::of);
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor(), errors::of)
+                .unary(KVServiceGrpc.getExecuteMethod(), this::execute);
     }
 
-    @Override
-    public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
-        replies.answer(
-                client, () -> ask(request), answer -> form(request, answer), StoreAnswer::isSmall);
-    }
-
-    private CompletableFuture<StoreAnswer> ask(ExecuteRequest request) throws StatusException {
+    private Request<ExecuteResponse> execute(ExecuteRequest request) throws StatusException {
+        var command = request.getCommandCase();
         try {
-            return switch (request.getCommandCase()) {
-                case COMPACT -> {
-                    refuseOnce(request, "a compaction");
-                    var revision = KvRequests.revision(request.getCompact().getRevision());
-                    yield store.compact(revision, false);
-                }
-                case HISTORY -> {
-                    refuseOnce(request, "a read");
-                    var history = request.getHistory();
-                    yield store.history(
-                            ByteStrings.bytes(history.getKey()),
-                            KvRequests.changesMax(history),
-                            KvRequests.consistency(request));
-                }
-                default -> execute(KvRequests.operation(request), request);
-            };
+            return request(request)
+                    .map(answer ->
+                            KvResponses.of(command, answer)
+                                    .setMemberId(requests.store().state().member().value())
+                                    .build());
         } catch (IllegalArgumentException wrong) {
             throw errors.invalid(String.valueOf(wrong.getMessage()));
         }
     }
 
-    private CompletableFuture<StoreAnswer> execute(Operation operation, ExecuteRequest request) {
-        if (!(operation instanceof RangeQuery)) {
-            return store.write(operation, KvRequests.once(request));
+    private Request<StoreAnswer> request(ExecuteRequest request) {
+        if (request.hasCompact()) {
+            refuseOnce(request, "a compaction");
+            return compact(KvRequests.revision(request.getCompact().getRevision()));
         }
-        refuseOnce(request, "a read");
-        return store.read(operation, KvRequests.consistency(request), EventLoops.current());
+        if (request.hasHistory()) {
+            refuseOnce(request, "a read");
+            var history = request.getHistory();
+            return requests.history(
+                    ByteStrings.bytes(history.getKey()),
+                    KvRequests.changesMax(history),
+                    KvRequests.consistency(request));
+        }
+        var operation = KvRequests.operation(request);
+        if (operation instanceof RangeQuery) {
+            refuseOnce(request, "a read");
+            return requests.read(operation, KvRequests.consistency(request));
+        }
+        return requests.write(operation, KvRequests.once(request));
+    }
+
+    /// Unlike in etcd's API, it is no error if the revision is compacted already.
+    private Request<StoreAnswer> compact(long revision) {
+        var store = requests.store();
+        var compaction = requests.compact(revision, false);
+        Function<KvStore, StoreAnswer> unchanged =
+                replica ->
+                        new StoreAnswer(
+                                new EntryId(store.state().term(), 0),
+                                new KvResult.CompactResult(replica.revision()));
+        return compaction.doing(call ->
+                compaction
+                        .action()
+                        .execute(call)
+                        .exceptionallyCompose(failure ->
+                                RequestFailure.problem(failure) == Problem.COMPACTED
+                                        ? store.ask(unchanged, Consistency.LOCAL)
+                                        : failedFuture(failure)));
     }
 
     private static void refuseOnce(ExecuteRequest request, String what) {
         if (request.hasOnce()) {
             throw new IllegalArgumentException(what + " has no place in a session: leave once out");
         }
-    }
-
-    private ExecuteResponse form(ExecuteRequest request, StoreAnswer answer)
-            throws StatusException {
-        if (answer.result() instanceof Rejected(_, var problem)
-                && !(problem == Problem.COMPACTED && request.hasCompact())) {
-            throw errors.of(RequestFailure.of(problem));
-        }
-        return KvResponses.of(request.getCommandCase(), answer)
-                .setMemberId(store.state().member().value())
-                .build();
     }
 }

@@ -1,10 +1,10 @@
 package io.balsa.server.v1;
 
 import io.balsa.raft.node.Subscription;
+import io.balsa.server.binding.ServerStream;
 import io.balsa.server.group.GroupAdministration;
 import io.balsa.wire.v1.MemberStatus;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// Sends the member's status to one client until the client leaves. Nothing is queued for a slow
 /// client: it gets the latest status when it is ready.
 final class StatusWatcher {
-    private final ServerCallStreamObserver<MemberStatus> client;
+    private final ServerStream<MemberStatus> client;
     private final Consumer<StatusWatcher> onEnd;
 
     // Protected by the lock of this object, because only one thread at a time may answer a call.
@@ -23,14 +23,14 @@ final class StatusWatcher {
     private boolean isBehind;
 
     /// @param onEnd told when the client has left
-    StatusWatcher(ServerCallStreamObserver<MemberStatus> client, Consumer<StatusWatcher> onEnd) {
+    StatusWatcher(ServerStream<MemberStatus> client, Consumer<StatusWatcher> onEnd) {
         this.client = client;
         this.onEnd = onEnd;
     }
 
     void follow(GroupAdministration group, Supplier<MemberStatus> latest) {
-        client.setOnCancelHandler(this::end);
-        client.setOnReadyHandler(() -> catchUp(latest));
+        client.onCancel(this::end);
+        client.onReady(() -> catchUp(latest));
         show(latest);
         var begun = group.watch(_ -> show(latest));
         synchronized (this) {
@@ -51,7 +51,7 @@ final class StatusWatcher {
         if (!isOver) {
             isBehind = !client.isReady();
             if (!isBehind) {
-                client.onNext(latest.get());
+                client.send(latest.get());
             }
         }
     }
@@ -59,7 +59,7 @@ final class StatusWatcher {
     synchronized void fail(StatusException reason) {
         if (!isOver) {
             end();
-            client.onError(reason);
+            client.fail(reason);
         }
     }
 

@@ -5,7 +5,6 @@ import io.balsa.kv.store.KeyValue;
 import io.balsa.server.watch.WatchEvent.EventEncoder;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /// Remembers the latest encoded events, so that owners which send the same change at about the same
 /// time share its bytes.
@@ -16,8 +15,8 @@ final class EncodingCache implements EventEncoder {
     private static final int ENTRY_BYTES = 256;
 
     private final EventEncoder encoder;
-    private Map<KeyValue, byte[]> plain = new IdentityHashMap<>();
-    private Map<KeyValue, byte[]> withPrevious = new IdentityHashMap<>();
+    private IdentityHashMap<KeyValue, byte[]> plain = new IdentityHashMap<>();
+    private IdentityHashMap<KeyValue, byte[]> withPrevious = new IdentityHashMap<>();
     private long bytes;
 
     EncodingCache(EventEncoder encoder) {

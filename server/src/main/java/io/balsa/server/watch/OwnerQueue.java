@@ -18,6 +18,9 @@ final class OwnerQueue {
     /// thread, which is not the owner's fault.
     private static final long CHARGE_NANOS_MAX = 4 * SLICE_NANOS;
 
+    /// About what a request costs outside the hub: the event loop reads it, and sends its response.
+    private static final long REQUEST_NANOS = 150_000;
+
     /// The most credit that an idle owner saves up.
     private static final long CREDIT_NANOS_MAX = 100_000_000;
 
@@ -71,6 +74,8 @@ final class OwnerQueue {
     /// Charges an owner that is not in the queue for the slice that has just ended.
     void charge(WatchOwner owner, long start, long now) {
         owner.paidUntilNanos += price * Math.min(now - start, CHARGE_NANOS_MAX);
+        owner.paidUntilNanos += (price - 1L) * owner.unpaidRequests * REQUEST_NANOS;
+        owner.unpaidRequests = 0;
         if (owner.paidUntilNanos - now > 0 && !hasCompetitors.test(owner)) {
             owner.paidUntilNanos = now;
         }

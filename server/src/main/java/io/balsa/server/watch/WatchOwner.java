@@ -42,6 +42,9 @@ final class WatchOwner {
 
     boolean isQueued;
 
+    /// The requests that it has not been charged for.
+    int unpaidRequests;
+
     private final SequencedSet<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private int requestsLeft;
     private int streamsLeft;
@@ -75,6 +78,7 @@ final class WatchOwner {
     private boolean startRequest() {
         var request = requestsLeft-- > 0 ? requests.poll() : null;
         if (request != null) {
+            unpaidRequests++;
             jobs.start(request);
         }
         return request != null;

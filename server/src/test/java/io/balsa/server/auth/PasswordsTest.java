@@ -2,60 +2,112 @@ package io.balsa.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.server.admission.Cancellation;
+import io.balsa.server.admission.Claimant;
+
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 class PasswordsTest {
-    private static final SocketAddress HERE =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong now = new AtomicLong();
+    private final Passwords passwords = new Passwords(timer, Long.MAX_VALUE, now::get);
+    private final Claimant here = new Claimant("here", 1, new Cancellation());
+
+    @AfterEach
+    void close() {
+        passwords.close();
+        timer.shutdownNow();
+    }
 
     @Test
-    void knowsItsOwnHashesAndThoseOfEtcd() throws Exception {
-        try (var passwords = new Passwords()) {
-            var hash = passwords.hash(HERE, "secret").join();
-            var others = "$2a$10$KBCwKxOzLha2MUDgW0PjXe5iC0KgerkTIWLGUoONajjj98vdFiyt2";
+    void knowsItsOwnHashesAndThoseOfEtcd() {
+        var hash = passwords.hash(here, "secret").join();
+        var others = "$2a$10$KBCwKxOzLha2MUDgW0PjXe5iC0KgerkTIWLGUoONajjj98vdFiyt2";
 
-            assertThat(passwords.hash(HERE, "secret").join()).isNotEqualTo(hash);
-            assertThat(passwords.check(HERE, "secret", hash).join()).isTrue();
-            assertThat(passwords.check(HERE, "Secret", hash).join()).isFalse();
-            assertThat(passwords.check(HERE, "secret", "").join()).isFalse();
-            assertThat(passwords.check(HERE, "secret", null).join()).isFalse();
-            assertThat(passwords.check(HERE, "secret", others).join()).isTrue();
-            assertThat(passwords.check(HERE, "Secret", others).join()).isFalse();
-            assertThat(Passwords.isHash(others)).isTrue();
-            assertThat(Passwords.isHash(hash)).isFalse();
-        }
+        assertThat(passwords.hash(here, "secret").join()).isNotEqualTo(hash);
+        assertThat(passwords.check(here, "root", "secret", hash).join()).isTrue();
+        assertThat(passwords.check(here, "root", "Secret", hash).join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", "").join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", others).join()).isTrue();
+        assertThat(passwords.check(here, "root", "Secret", others).join()).isFalse();
+        assertThat(Passwords.isHash(others)).isTrue();
+        assertThat(Passwords.isHash(hash)).isFalse();
     }
 
     /// etcd's Go client logs in anew for each watch and each stream that keeps leases alive.
     @Test
-    void whoHasLoggedInBeforeDoesNotWaitForThoseWhoGuess() throws Exception {
-        try (var passwords = new Passwords()) {
-            var hash = passwords.hash(HERE, "secret").join();
-            assertThat(passwords.check(HERE, "secret", hash).join()).isTrue();
-            var guesses =
-                    IntStream.range(0, 20)
-                            .mapToObj(guess -> passwords.check(HERE, "secret" + guess, hash))
-                            .toList();
+    void whoHasLoggedInBeforeDoesNotWaitForThoseWhoGuessForOtherUsers() {
+        var ofAnn = loggedIn("ann", "word");
+        var ofRoot = loggedIn("root", "secret");
 
-            assertThat(passwords.check(HERE, "secret", hash)).isCompletedWithValue(true);
-            assertThat(guesses).allSatisfy(guess -> assertThat(guess.join()).isFalse());
-        }
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, ofRoot));
+
+        assertThat(passwords.check(here, "ann", "word", ofAnn)).isCompletedWithValue(true);
+    }
+
+    /// Otherwise a guesser needs no hash: a password that is not accepted at once is wrong.
+    @Test
+    void theRightPasswordIsTreatedLikeAnyOtherWhileSomebodyGuesses() {
+        var hash = loggedIn("root", "secret");
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, hash));
+
+        var right = passwords.check(here, "root", "secret", hash);
+
+        assertThat(right.state()).isNotEqualTo(Future.State.SUCCESS);
+        now.addAndGet(Passwords.SUSPICION_NANOS);
+        assertThat(passwords.check(here, "root", "secret", hash)).isCompletedWithValue(true);
     }
 
     @Test
-    void aPasswordThatWasRightIsWrongForAnotherHash() throws Exception {
-        try (var passwords = new Passwords()) {
-            var before = passwords.hash(HERE, "secret").join();
-            var after = passwords.hash(HERE, "other").join();
-            assertThat(passwords.check(HERE, "secret", before).join()).isTrue();
+    void aUserWhosePasswordIsBeingGuessedLogsInFromAnotherConnection() {
+        var hash = loggedIn("root", "secret");
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, hash));
 
-            assertThat(passwords.check(HERE, "secret", after).join()).isFalse();
-            assertThat(passwords.check(HERE, "secret", null).join()).isFalse();
-        }
+        assertThat(
+                        passwords
+                                .check(
+                                        new Claimant("here", 2, new Cancellation()),
+                                        "root",
+                                        "secret",
+                                        hash)
+                                .join())
+                .isTrue();
+        assertThat(
+                        passwords
+                                .check(
+                                        new Claimant("there", 3, new Cancellation()),
+                                        "root",
+                                        "secret",
+                                        hash)
+                                .join())
+                .isTrue();
+    }
+
+    @Test
+    void aPasswordThatWasRightIsWrongForAnotherHash() {
+        loggedIn("root", "secret");
+        var after = passwords.hash(here, "other").join();
+
+        assertThat(passwords.check(here, "root", "secret", after).join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", "").join()).isFalse();
+    }
+
+    private void guess(String password, String hash) {
+        var _ = passwords.check(here, "root", password, hash);
+    }
+
+    /// The hash of a password that has been used.
+    private String loggedIn(String user, String password) {
+        var hash = passwords.hash(here, password).join();
+        assertThat(passwords.check(here, user, password, hash).join()).isTrue();
+        now.addAndGet(Passwords.SUSPICION_NANOS);
+        return hash;
     }
 }

@@ -130,8 +130,12 @@ class OverridesTest {
                                 SettingSource.OPTION,
                                 "--http-port"));
         var address = Overrides.none().set("http.listen_addr", "10.0.0.2:1");
-        assertThat(ConfigReader.read("c.toml", "http.port = 8080", address).config().http())
-                .hasToString("Http[enabled=true, listen=10.0.0.2:1, corsOrigins=[]]");
+        assertThat(
+                        ConfigReader.read("c.toml", "http.port = 8080", address)
+                                .config()
+                                .http()
+                                .listen())
+                .hasToString("10.0.0.2:1");
     }
 
     @Test

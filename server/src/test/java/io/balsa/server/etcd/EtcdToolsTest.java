@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -208,14 +207,12 @@ class EtcdToolsTest {
     @Test
     void isHealthyWhileItKnowsALeader() throws Exception {
         var leading = HealthGrpc.newBlockingStub(members.channel(members.alone()));
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
-        settings.put("cluster.bootstrap", "false");
-        var lost = members.channel(members.start(settings));
+        var lost = members.channel(members.withoutAQuorum());
         var waiting = HealthGrpc.newBlockingStub(lost);
         var request = HealthCheckRequest.getDefaultInstance();
 
         TestMembers.await(() -> leading.check(request).getStatus() == ServingStatus.SERVING);
-        assertThat(waiting.check(request).getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+        TestMembers.await(() -> waiting.check(request).getStatus() == ServingStatus.NOT_SERVING);
         var status =
                 MaintenanceGrpc.newBlockingStub(lost).status(StatusRequest.getDefaultInstance());
         assertThat(status.getErrorsList()).containsExactly("etcdserver: no leader");

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -269,9 +268,7 @@ class EtcdWatchTest {
 
     @Test
     void needsALeaderOnlyIfTheClientSaysSo() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
-        settings.put("cluster.bootstrap", "false");
-        var stub = WatchGrpc.newStub(members.channel(members.start(settings)));
+        var stub = WatchGrpc.newStub(members.channel(members.withoutAQuorum()));
         var headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
 

@@ -10,6 +10,7 @@ import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
@@ -28,16 +30,16 @@ import java.util.stream.LongStream;
 class WatchedMembersTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
-    /// The member has nothing yet when the watch begins. What it lacks then is no longer in the
+    /// The member has no keys yet when the watch begins. What it lacks then is no longer in the
     /// log.
     @Test
     void aSnapshotThatIsInstalledUnderAWatchShowsAllOfItsHistory() throws Exception {
-        var both = founderAndStranger();
+        var both = founderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
         try (var watches = new WatchReader(members.channel(both.get(1)))) {
             watches.create(watch().setStartRevision(2).setPrevKv(true));
-            joinBySnapshot(both);
+            catchUpBySnapshot(both);
             put(kv, 5);
 
             var events = watches.events(10);
@@ -50,14 +52,14 @@ class WatchedMembersTest {
 
     @Test
     void aSnapshotWithoutTheNextChangesEndsAWatch() throws Exception {
-        var both = founderAndStranger();
+        var both = founderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
         var _ = kv.compact(CompactionRequest.newBuilder().setRevision(4).build());
         try (var watches = new WatchReader(members.channel(both.get(1)))) {
             watches.create(watch().setStartRevision(2));
             watches.create(watch().setStartRevision(4));
-            joinBySnapshot(both);
+            catchUpBySnapshot(both);
 
             var responses = List.of(watches.next(), watches.next());
             assertThat(responses)
@@ -93,8 +95,9 @@ class WatchedMembersTest {
         }
     }
 
-    /// A member that is a group of its own, and one that belongs to none.
-    private List<Server> founderAndStranger() throws Exception {
+    /// The only voter of a cluster, and a learner that has caught up once and hears nothing any
+    /// more.
+    private List<Server> founderAndPartitionedLearner() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> {
             each.put("cluster.bootstrap", "false");
@@ -103,20 +106,24 @@ class WatchedMembersTest {
         });
         var first = members.start(settings.getFirst());
         var second = members.start(settings.get(1));
-        var _ =
-                AdminServiceGrpc.newBlockingStub(members.channel(first))
-                        .init(InitRequest.getDefaultInstance());
+        var admin = AdminServiceGrpc.newBlockingStub(members.channel(first));
+        var _ = admin.init(InitRequest.getDefaultInstance());
+        var request = AddLearnerRequest.newBuilder().setBlocking(true);
+        request.getMemberBuilder().setId(2).setPeerAddress(second.peerAddress().toString());
+        var _ = admin.addLearner(request.build());
+        var _ = kv(second).range(RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build());
+        second.separateFrom(Set.of(first.state().member()));
         return List.of(first, second);
     }
 
-    private void joinBySnapshot(List<Server> both) {
+    private void catchUpBySnapshot(List<Server> both) {
         var first = both.getFirst();
-        var admin = AdminServiceGrpc.newBlockingStub(members.channel(first));
-        var _ = admin.snapshot(SnapshotRequest.getDefaultInstance());
-        TestMembers.await(() -> first.state().log().purged().index() > 0);
-        var request = AddLearnerRequest.newBuilder();
-        request.getMemberBuilder().setId(2).setPeerAddress(both.get(1).peerAddress().toString());
-        var _ = admin.addLearner(request.build());
+        var _ =
+                AdminServiceGrpc.newBlockingStub(members.channel(first))
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        TestMembers.await(() ->
+                first.state().log().purged().index() > both.get(1).state().lastEntry().index());
+        both.get(1).separateFrom(Set.of());
     }
 
     private static WatchCreateRequest.Builder watch() {

@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +105,38 @@ class AuditLogTest {
         assertThat(lines())
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"grpc\": allowed"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"http\": allowed"));
+    }
+
+    @Test
+    void namesEveryWriteOfATransactionAndEveryWayToReadInBulk() throws Exception {
+        var server = members.alone();
+        var longKey = Base64.getEncoder().encodeToString("k".repeat(400).getBytes(UTF_8));
+        var gets = "{'requestRange':{'key':'%s'}},".formatted(longKey).repeat(100);
+
+        http.postJson(
+                server,
+                "/v3/kv/txn",
+                "{'success':[%s{'requestDeleteRange':{'key':'dmljdGlt'}}]}".formatted(gets));
+        http.post(server, "/v3/maintenance/snapshot", "{}");
+        http.post(server, "/kv/write", "{'key':'a','value':hidden}");
+        logger.setLevel(Level.DEBUG);
+        http.json(server, "/state");
+        http.postJson(server, "/storage/search", "{'prefix':'YQ=='}");
+
+        assertThat(lines())
+                .anyMatch(line ->
+                        line.matches(
+                                "nobody"
+                                        + CLIENT
+                                        + "transaction \\{delete \"victim\", .* and 92 more.*: allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "download a backup: allowed"))
+                .anyMatch(line ->
+                        line.matches(
+                                "nobody" + CLIENT + "POST /kv/write: refused: invalid request"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "GET /state: allowed"))
+                .anyMatch(line ->
+                        line.matches("nobody" + CLIENT + "search \\[\"a\", \"b\"\\): allowed"))
+                .noneMatch(line -> line.contains("hidden"));
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.balsa.server.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.kv.store.Problem;
 import io.balsa.raft.core.ChangeRefusal;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;
@@ -12,6 +14,8 @@ import io.balsa.server.group.RetryingRequest.Kind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.List;
@@ -71,6 +75,22 @@ class RetryingRequestTest {
 
         assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
         assertThat(failure.mayHaveHappened()).isTrue();
+    }
+
+    /// Its client would send the write again, in a new session or with a new token.
+    @ParameterizedTest
+    @EnumSource(names = {"SESSION_UNKNOWN", "INVALID_AUTH_TOKEN"})
+    void aRefusedRetryDoesNotSayThatTheEarlierTryWasRefused(Problem problem) {
+        var tries = new ArrayDeque<>(List.of(failed(unknown), completedFuture("refused")));
+        var request =
+                new RetryingRequest<String, String>(
+                        patient,
+                        tries::remove,
+                        (_, answer) -> answer.completeExceptionally(RequestFailure.of(problem)),
+                        Kind.DEDUPLICATED_WRITE,
+                        UnaryOperator.identity());
+
+        assertThat(failure(request.start()).mayHaveHappened()).isTrue();
     }
 
     @Test

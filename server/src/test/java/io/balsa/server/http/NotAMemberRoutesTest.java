@@ -32,7 +32,7 @@ class NotAMemberRoutesTest {
         var stranger = members.start(settings);
 
         refusesWhatNeedsAGroup(stranger, "this member belongs to no group yet: found one");
-        assertThat(http.get(stranger, "/kv/b?consistency=local")).startsWith("404 ");
+        assertRefused(http.get(stranger, "/kv/b?consistency=local"), "belongs to no group yet");
         assertThat(http.post(stranger, "/add-learner", "[2,'localhost:1']"))
                 .contains("this member belongs to no group yet");
     }
@@ -43,6 +43,7 @@ class NotAMemberRoutesTest {
         var leader = TestMembers.leader(servers);
         assertThat(http.post(leader, "/kv/a", "1")).startsWith("200 ");
         var removed = servers.stream().filter(server -> server != leader).findFirst().orElseThrow();
+        assertThat(http.get(removed, "/kv/a")).startsWith("200 ");
         var stay =
                 servers.stream()
                         .filter(server -> server != removed)

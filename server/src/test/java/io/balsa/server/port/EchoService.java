@@ -16,6 +16,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 import java.io.ByteArrayInputStream;
@@ -93,7 +94,7 @@ final class EchoService implements BindableService {
     }
 
     private void forget(String words, StreamObserver<String> client) {
-        GrpcReplies.expectCancellation(client);
+        ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
         if (RequestMemory.KEY.get().stayOpen(0)) {
             forgotten.incrementAndGet();
         } else {
@@ -102,7 +103,7 @@ final class EchoService implements BindableService {
     }
 
     private void answer(String words, StreamObserver<String> client) {
-        GrpcReplies.expectCancellation(client);
+        ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
         var _ =
                 turn.thenRunAsync(
                         () -> {

@@ -2,7 +2,12 @@ package io.balsa.server.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.etcd.gateway.Gateway;
+import io.balsa.server.group.Caller;
+import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRoutes;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
@@ -12,12 +17,16 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 class GatewayFailuresTest {
     @RegisterExtension final PortFixture fixture = new PortFixture();
@@ -26,7 +35,11 @@ class GatewayFailuresTest {
     @Test
     void endsAStreamWithAnAnswerThatCannotBecomeJson() throws Exception {
         var routes = new HttpRoutes();
-        new Gateway(List.of(watchWithAnswer(new byte[] {-1}))).addTo(routes);
+        var gateway = new Gateway(List.of(watchWithAnswer(new byte[] {-1})));
+        routes.on(
+                HttpMethod.POST,
+                "/v3/{+path}",
+                request -> gateway.read(request).start(new Anonymous()));
 
         var answer =
                 fixture.exchange(
@@ -49,6 +62,33 @@ class GatewayFailuresTest {
                                     return new Ignored();
                                 }))
                         .build();
+    }
+
+    private record Anonymous() implements Caller {
+        @Override
+        public Principal principal() {
+            return Principal.ANONYMOUS;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public @Nullable Executor eventLoop() {
+            return null;
+        }
+
+        @Override
+        public <T> CompletableFuture<T> compute(Callable<T> task) {
+            return failedFuture(new AssertionError("nothing here is expensive"));
+        }
+
+        @Override
+        public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
+            return compute(task);
+        }
     }
 
     private static final class Bytes implements Marshaller<byte[]> {

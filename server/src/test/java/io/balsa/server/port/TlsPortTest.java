@@ -188,7 +188,8 @@ class TlsPortTest {
         var services = List.of(new EchoService());
         return keep(
                 ClientPort.open(
-                        List.of(any), new ClientPort.Handlers(services, handler),
+                        List.of(any),
+                        new ClientPort.Handlers(services, handler),
                         ClientPortLimits.defaults(),
                         CallClassifier.BY_ADDRESS,
                         tls));

@@ -16,6 +16,23 @@ public sealed interface AuthChange {
         }
     }
 
+    /// Replaces the secret that signs tokens. Every token is invalid afterwards, also on streams
+    /// that are open.
+    record RotateTokenKey(Bytes tokenKey) implements AuthChange {
+        @Override
+        public String toString() {
+            return "RotateTokenKey";
+        }
+    }
+
+    /// Sets the secret that signs tokens, unless there is one.
+    record InitTokenKey(Bytes tokenKey) implements AuthChange {
+        @Override
+        public String toString() {
+            return "InitTokenKey";
+        }
+    }
+
     /// Permits everything to everybody. Users and roles stay.
     record Disable() implements AuthChange {}
 

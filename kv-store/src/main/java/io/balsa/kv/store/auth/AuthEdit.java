@@ -11,8 +11,10 @@ import io.balsa.kv.store.auth.AuthChange.Disable;
 import io.balsa.kv.store.auth.AuthChange.Enable;
 import io.balsa.kv.store.auth.AuthChange.GrantPermission;
 import io.balsa.kv.store.auth.AuthChange.GrantRole;
+import io.balsa.kv.store.auth.AuthChange.InitTokenKey;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
+import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,8 @@ public final class AuthEdit {
     public @Nullable Problem carryOut(AuthChange change) {
         return switch (change) {
             case Enable(var key) -> enable(key);
+            case RotateTokenKey(var key) -> rotateTokenKey(key);
+            case InitTokenKey(var key) -> initTokenKey(key);
             case Disable _ -> {
                 isEnabled = false;
                 yield null;
@@ -73,9 +77,20 @@ public final class AuthEdit {
         if (!root.roles().contains(Role.ROOT)) {
             return Problem.ROOT_ROLE_MISSING;
         }
-        // Tokens from before stay valid.
-        tokenKey = tokenKey.isEmpty() ? key : tokenKey;
         isEnabled = true;
+        return initTokenKey(key);
+    }
+
+    private @Nullable Problem initTokenKey(Bytes key) {
+        tokenKey = tokenKey.isEmpty() ? key : tokenKey;
+        return null;
+    }
+
+    /// The new password revisions void the principals that were authenticated with the old key.
+    private @Nullable Problem rotateTokenKey(Bytes key) {
+        tokenKey = key;
+        users.replaceAll(
+                (name, user) -> new User(name, user.passwordHash(), revision, user.roles()));
         return null;
     }
 

@@ -53,20 +53,15 @@ public final class AuthState {
         this.roles = unmodifiableSortedMap(roles);
     }
 
-    /// A state that comes from outside, such as a backup.
-    ///
-    /// @param tokenKey see [#tokenKey]
+    /// A state from a backup. It has no [#tokenKey], because a backup must not be enough to sign
+    /// tokens.
     public static AuthState of(
-            boolean isEnabled,
-            long revision,
-            Bytes tokenKey,
-            Collection<User> users,
-            Collection<Role> roles) {
+            boolean isEnabled, long revision, Collection<User> users, Collection<Role> roles) {
         var usersByName = new TreeMap<String, User>();
         users.forEach(user -> usersByName.put(user.name(), user));
         var rolesByName = new TreeMap<String, Role>();
         roles.forEach(role -> rolesByName.put(role.name(), role));
-        return new AuthState(isEnabled, revision, tokenKey, usersByName, rolesByName);
+        return new AuthState(isEnabled, revision, Bytes.EMPTY, usersByName, rolesByName);
     }
 
     /// Do requests need permissions?
@@ -79,7 +74,8 @@ public final class AuthState {
         return revision;
     }
 
-    /// The secret that signs tokens; empty if permissions were never asked for.
+    /// The secret that signs tokens; empty until authentication is enabled, and after a restore
+    /// until the first login.
     public Bytes tokenKey() {
         return tokenKey;
     }
@@ -92,6 +88,15 @@ public final class AuthState {
     /// The roles by their names.
     public SortedMap<String, Role> roles() {
         return roles;
+    }
+
+    /// Does the user still have the password with which the principal was authenticated?
+    public boolean isCurrent(Principal.User principal) {
+        if (principal.passwordRevision() == Principal.User.ANY_PASSWORD) {
+            return true;
+        }
+        var user = users.get(principal.name());
+        return user != null && user.passwordRevision() == principal.passwordRevision();
     }
 
     /// May the user do everything?

@@ -2,12 +2,12 @@ package io.balsa.kv.store.auth;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.CheckpointLeases;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.Command.RenewLeases;
@@ -24,16 +24,14 @@ import io.balsa.kv.store.RangeQuery;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/// Decides whether a user may do something: one walk for every operation, whichever API it comes
-/// from.
+/// Decides whether a principal may do something, for every API. Each check returns the reason for
+/// the refusal, or null if the principal is permitted.
 ///
-/// @param leases the keys of the leases at the same moment
+/// @param leases the keys of the leases, at the same revision as `state`
 public record Authorization(AuthState state, LeaseKeys leases) {
-    /// The name that stands for the member itself. It may do everything.
-    public static final String MEMBER = "";
 
     /// Finds keys of leases.
     @FunctionalInterface
@@ -42,68 +40,71 @@ public record Authorization(AuthState state, LeaseKeys leases) {
         @Nullable Bytes next(long lease, Bytes from);
     }
 
-    /// Why a command may not be carried out, or null if it may.
-    public @Nullable Problem problem(Command command) {
-        return command instanceof ByUser(var user, var wanted)
-                ? problem(user, wanted)
-                : problem(null, command);
+    /// Checks as if no lease had keys. Thread-safe. What it refuses is refused with the keys, too;
+    /// what it permits for a lease must be checked again by the store.
+    public static Authorization ignoringLeases(AuthState state) {
+        return new Authorization(state, (_, _) -> null);
     }
 
-    private @Nullable Problem problem(@Nullable String user, Command command) {
+    /// May the principal have a command applied?
+    public @Nullable Problem check(Principal principal, Command command) {
         return switch (command) {
-            case Execute(var operation, _, _) -> problem(user, operation);
-            case Compact _, ChangeAuth _, RefusePuts _ -> unless(user, () -> false);
-            case GrantLease _ -> unless(user, () -> true);
-            case RevokeLease(var id) -> change(user, id);
-            // Members propose these. Renewals were permitted before, and change no key.
+            case Execute(var operation, _, _) -> check(principal, operation);
+            case Compact _, ChangeAuth _, RefusePuts _ -> checkRoot(principal);
+            case GrantLease _ -> checkUser(principal);
+            case RevokeLease(var id) -> checkLeaseChange(principal, id);
+            // Only members propose these. Each renewal was authorized before it was batched.
             case RenewLeases _, CheckpointLeases _, SetQuota _, RaiseVersion _ -> null;
-            case ByUser _ -> Problem.MALFORMED_COMMAND;
+            case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
         };
     }
 
-    /// Why a user may not carry out an operation, or null if he may.
-    ///
-    /// @param user null for a client without a name
-    public @Nullable Problem problem(@Nullable String user, Operation operation) {
-        return unless(user, () -> user != null && permits(user, operation));
+    /// May the principal execute an operation, whichever branches it takes?
+    public @Nullable Problem check(Principal principal, Operation operation) {
+        return unless(principal, user -> permits(user, operation));
     }
 
-    /// Why a user may not end or renew a lease: he must be allowed to write all of its keys.
-    public @Nullable Problem change(@Nullable String user, long lease) {
-        return unless(user, () -> user != null && state.mayWriteAll(user, keys(lease)));
+    /// May the principal read or watch all of these keys?
+    public @Nullable Problem checkRead(Principal principal, KeyRange keys) {
+        return unless(principal, user -> state.mayRead(user, keys));
     }
 
-    /// Why a user may not see the keys of a lease.
-    public @Nullable Problem show(@Nullable String user, long lease) {
-        return unless(user, () -> user != null && state.mayReadAll(user, keys(lease)));
+    /// May the principal revoke or renew a lease? That needs write access to all of its keys.
+    public @Nullable Problem checkLeaseChange(Principal principal, long lease) {
+        return unless(principal, user -> state.mayWriteAll(user, keys(lease)));
     }
 
-    /// Why a user may not see which leases there are: he must be allowed to read all keys. Who
-    /// knows a lease without keys can end it.
-    public @Nullable Problem showLeases(@Nullable String user) {
-        return unless(user, () -> user != null && state.mayRead(user, KeyRange.ALL));
+    /// May the principal list the keys of a lease?
+    public @Nullable Problem checkLeaseKeys(Principal principal, long lease) {
+        return unless(principal, user -> state.mayReadAll(user, keys(lease)));
     }
 
-    /// Why a client may not do what every user may.
-    public @Nullable Problem knows(@Nullable String user) {
-        return unless(user, () -> true);
+    /// May the principal do what every user may?
+    public @Nullable Problem checkUser(Principal principal) {
+        return unless(principal, _ -> true);
     }
 
-    /// Why a user may not do what only administrators may.
-    public @Nullable Problem administer(@Nullable String user) {
-        return unless(user, () -> false);
+    /// May the principal do what needs the role `root`?
+    public @Nullable Problem checkRoot(Principal principal) {
+        return unless(principal, _ -> false);
     }
 
-    private @Nullable Problem unless(@Nullable String user, BooleanSupplier isPermitted) {
-        if (!state.isEnabled() || MEMBER.equals(user)) {
+    /// Refuses a principal while authentication is enabled, unless it is a user who has the role
+    /// `root` or for whose name `isPermitted` holds.
+    public @Nullable Problem unless(Principal principal, Predicate<String> isPermitted) {
+        if (!state.isEnabled()) {
             return null;
         }
-        if (user == null) {
-            return Problem.USER_EMPTY;
-        }
-        return state.users().containsKey(user) && (state.isRoot(user) || isPermitted.getAsBoolean())
-                ? null
-                : Problem.PERMISSION_DENIED;
+        return switch (principal) {
+            case Principal.Cluster _ -> null;
+            case Principal.Anonymous _ -> Problem.USER_EMPTY;
+            case Principal.User user when !state.isCurrent(user) -> Problem.INVALID_AUTH_TOKEN;
+            case Principal.User(var name, _) ->
+                    state.isRoot(name)
+                                    || (state.users().containsKey(name) && isPermitted.test(name))
+                            ? null
+                            : Problem.PERMISSION_DENIED;
+        };
     }
 
     private Function<Bytes, @Nullable Bytes> keys(long lease) {

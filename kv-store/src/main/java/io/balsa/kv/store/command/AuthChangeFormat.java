@@ -1,5 +1,6 @@
 package io.balsa.kv.store.command;
 
+import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.AuthChange.AddRole;
 import io.balsa.kv.store.auth.AuthChange.AddUser;
@@ -10,8 +11,10 @@ import io.balsa.kv.store.auth.AuthChange.Disable;
 import io.balsa.kv.store.auth.AuthChange.Enable;
 import io.balsa.kv.store.auth.AuthChange.GrantPermission;
 import io.balsa.kv.store.auth.AuthChange.GrantRole;
+import io.balsa.kv.store.auth.AuthChange.InitTokenKey;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
+import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
 import io.balsa.kv.store.auth.Permission;
 
 /// The bytes of an [AuthChange] in the log: its number, and its fields in order. A permission is
@@ -28,15 +31,16 @@ final class AuthChangeFormat {
     private static final int DELETE_ROLE = 9;
     private static final int GRANT_PERMISSION = 10;
     private static final int REVOKE_PERMISSION = 11;
+    private static final int ROTATE_TOKEN_KEY = 12;
+    private static final int INIT_TOKEN_KEY = 13;
 
     private AuthChangeFormat() {}
 
     static void write(CommandWriter writer, AuthChange change) {
         switch (change) {
-            case Enable(var tokenKey) -> {
-                writer.octet(ENABLE);
-                writer.bytes(tokenKey);
-            }
+            case Enable(var key) -> writeKey(writer, ENABLE, key);
+            case RotateTokenKey(var key) -> writeKey(writer, ROTATE_TOKEN_KEY, key);
+            case InitTokenKey(var key) -> writeKey(writer, INIT_TOKEN_KEY, key);
             case Disable _ -> writer.octet(DISABLE);
             case AddUser(var name, var hash) -> write(writer, ADD_USER, name, hash);
             case DeleteUser(var name) -> write(writer, DELETE_USER, name);
@@ -66,9 +70,16 @@ final class AuthChangeFormat {
         }
     }
 
+    private static void writeKey(CommandWriter writer, int change, Bytes tokenKey) {
+        writer.octet(change);
+        writer.bytes(tokenKey);
+    }
+
     static AuthChange read(CommandReader reader) throws MalformedCommandException {
         return switch (reader.octet()) {
             case ENABLE -> new Enable(reader.bytes());
+            case ROTATE_TOKEN_KEY -> new RotateTokenKey(reader.bytes());
+            case INIT_TOKEN_KEY -> new InitTokenKey(reader.bytes());
             case DISABLE -> new Disable();
             case ADD_USER -> new AddUser(reader.text(), reader.text());
             case DELETE_USER -> new DeleteUser(reader.text());

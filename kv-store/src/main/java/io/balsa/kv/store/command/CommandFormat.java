@@ -1,12 +1,12 @@
 package io.balsa.kv.store.command;
 
 import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.CheckpointLeases;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.Command.RenewLeases;
@@ -28,6 +28,7 @@ import io.balsa.kv.store.RangeQuery.Projection;
 import io.balsa.kv.store.RangeQuery.SortBy;
 import io.balsa.kv.store.SessionSerial;
 import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.auth.Principal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,9 @@ import java.util.List;
 ///     refuse    = isRefusing:number                     1 or 0
 ///     raise     = version:number                        at least 1
 ///     auth      = change:1 text… (key:bytes end:bytes)?  see [AuthChangeFormat]; likewise
-///     user      = name:bytes kind:1 …                 the command of a user, without `trace`
+///     user      = name:bytes passwordRevision:number kind:1 …
+///                                                     the command of a user, without `trace`
+///     cluster   = kind:1 …                            a command of the cluster itself, likewise
 ///     put       = flags:1 key:bytes value:bytes? lease:number?
 ///     delete    = flags:1 key:bytes end:bytes
 ///     txn       = count:number compare… count:number operation… count:number operation…
@@ -91,6 +94,7 @@ public final class CommandFormat {
     static final int SET_QUOTA = 12;
     static final int REFUSE_PUTS = 13;
     static final int RAISE_VERSION = 14;
+    static final int BY_CLUSTER = 15;
     static final int WITH_ONCE = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -148,12 +152,23 @@ public final class CommandFormat {
 
     private static void write(CommandWriter writer, Command command) {
         writer.octet(VERSION);
-        if (command instanceof ByUser(var user, var wanted)) {
-            writer.octet(BY_USER);
-            writer.text(user);
+        if (command instanceof OnBehalfOf(var principal, var wanted)) {
+            write(writer, principal);
             writeBody(writer, wanted);
         } else {
             writeBody(writer, command);
+        }
+    }
+
+    private static void write(CommandWriter writer, Principal principal) {
+        switch (principal) {
+            case Principal.Anonymous _ -> {}
+            case Principal.Cluster _ -> writer.octet(BY_CLUSTER);
+            case Principal.User(var name, var passwordRevision) -> {
+                writer.octet(BY_USER);
+                writer.text(name);
+                writer.number(passwordRevision);
+            }
         }
     }
 
@@ -187,7 +202,7 @@ public final class CommandFormat {
                 writer.octet(CHANGE_AUTH);
                 AuthChangeFormat.write(writer, change);
             }
-            case ByUser _ -> throw new IllegalArgumentException("a command has one user");
+            case OnBehalfOf _ -> throw new IllegalArgumentException("a command has one principal");
             case Execute(var operation, var sessionSerial, var limits) ->
                     write(writer, operation, sessionSerial, limits);
         }

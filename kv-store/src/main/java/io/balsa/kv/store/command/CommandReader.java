@@ -2,12 +2,12 @@ package io.balsa.kv.store.command;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.CheckpointLeases;
 import io.balsa.kv.store.Command.Compact;
 import io.balsa.kv.store.Command.Execute;
 import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.Command.Remaining;
@@ -29,6 +29,7 @@ import io.balsa.kv.store.RangeQuery.Sort;
 import io.balsa.kv.store.RangeQuery.Span;
 import io.balsa.kv.store.SessionSerial;
 import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.auth.Principal;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -58,12 +59,21 @@ public final class CommandReader {
         }
         var rest = kind & ~CommandFormat.WITH_TRACE;
         var command =
-                rest == CommandFormat.BY_USER
-                        ? new ByUser(text(), command(octet()))
-                        : command(rest);
+                switch (rest) {
+                    case CommandFormat.BY_USER -> new OnBehalfOf(user(), command(octet()));
+                    case CommandFormat.BY_CLUSTER ->
+                            new OnBehalfOf(Principal.CLUSTER, command(octet()));
+                    default -> command(rest);
+                };
         require(version == CommandFormat.VERSION || command instanceof Execute);
         require(!source.hasRemaining());
         return command;
+    }
+
+    private Principal user() throws MalformedCommandException {
+        var name = text();
+        require(!name.isEmpty());
+        return new Principal.User(name, number());
     }
 
     private Command command(int kind) throws MalformedCommandException {

@@ -35,7 +35,7 @@ public final class CommandRules {
     }
 
     /// Number of all compares and operations, including those of nested transactions.
-    static long parts(Operation operation) {
+    public static long parts(Operation operation) {
         return operation instanceof Txn(var compares, var success, var failure)
                 ? 1
                         + compares.size()

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /// Brings a store to the state of a snapshot.
 public final class StateRestoration {
@@ -13,9 +14,12 @@ public final class StateRestoration {
 
     /// Replaces the content of `store`, and returns what else the snapshot holds.
     ///
+    /// @param beforePublishing is called before readers of the change log see the new content
     /// @throws IOException when no store can have written the snapshot. For a delta, the message
     ///   begins with `SNAPSHOT_INSTALL_DELTA_DECODE` or `SNAPSHOT_INSTALL_DELTA_APPLY_DECODE`
-    public static StateHeader restore(InputStream snapshot, MvccStore store) throws IOException {
+    public static StateHeader restore(
+            InputStream snapshot, MvccStore store, Consumer<StateHeader> beforePublishing)
+            throws IOException {
         try {
             var reader = new StateReader(snapshot);
             var header = reader.header();
@@ -29,6 +33,7 @@ public final class StateRestoration {
                 restored.compact(delta.revisions());
                 header = delta;
             }
+            beforePublishing.accept(header);
             restored.finish(header.revisions(), header.leases());
             return header;
         } catch (RuntimeException senseless) {

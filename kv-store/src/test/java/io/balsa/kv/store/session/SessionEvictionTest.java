@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ByUser;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.Command.Execute;
+import io.balsa.kv.store.Command.OnBehalfOf;
 import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.PutResult;
 import io.balsa.kv.store.KvResult.Rejected;
@@ -18,6 +18,7 @@ import io.balsa.kv.store.SessionLimits;
 import io.balsa.kv.store.SessionSerial;
 import io.balsa.kv.store.WorkLimits;
 import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.CommandFormat;
 
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,6 @@ class SessionEvictionTest {
 
     private static Command command(String user, Operation operation, SessionSerial serial) {
         var execute = new Execute(operation, serial, WorkLimits.DEFAULT);
-        return user.isEmpty() ? execute : new ByUser(user, execute);
+        return user.isEmpty() ? execute : new OnBehalfOf(new Principal.User(user), execute);
     }
 }

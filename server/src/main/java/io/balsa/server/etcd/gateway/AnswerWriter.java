@@ -8,18 +8,21 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 
-import io.balsa.server.group.LargeAnswerEncoder;
+import io.balsa.server.group.Caller;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 
 /// Writes the answers of a gRPC method as JSON. Names are those in the .proto files, and default
 /// values are omitted, as in etcd.
 ///
 /// @param type the type of the answers
 record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
+    private static final int SMALL_BYTES_MAX = 16 << 10;
+
     private static final JsonFormat.Printer JSON =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
@@ -31,11 +34,11 @@ record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
         throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
     }
 
-    /// An answer as JSON in UTF-8. A large one waits for its turn: call it on a virtual thread.
-    byte[] json(A answer) {
-        return size(answer) > LargeAnswerEncoder.SMALL_BYTES_MAX
-                ? LargeAnswerEncoder.encode(() -> encoded(answer))
-                : encoded(answer);
+    /// A response as JSON in UTF-8. A worker writes a large one, in the caller's turn.
+    CompletableFuture<byte[]> json(A answer, Caller caller) {
+        return size(answer) > SMALL_BYTES_MAX
+                ? caller.compute(() -> encoded(answer))
+                : CompletableFuture.supplyAsync(() -> encoded(answer), Thread::startVirtualThread);
     }
 
     private byte[] encoded(A answer) {

@@ -1,15 +1,19 @@
 package io.balsa.server.etcd.gateway;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.stream.Collectors.toMap;
 
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.etcd.EtcdMaintenance;
-import io.balsa.server.http.HttpHandler;
+import io.balsa.server.group.Caller;
+import io.balsa.server.group.RequestFailure;
+import io.balsa.server.http.BadRequest;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
-import io.balsa.server.http.HttpRoutes;
 import io.balsa.server.http.Json;
+import io.balsa.server.pipeline.Request;
 import io.balsa.server.port.CallErrorInterceptor;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
@@ -18,10 +22,10 @@ import io.grpc.Status;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 
 /// Serves gRPC services over HTTP, at etcd's paths.
-public final class Gateway implements HttpHandler {
+public final class Gateway {
     private static final String PATH = "path";
 
     /// Clients cut the versions at the dots and expect numbers.
@@ -52,26 +56,47 @@ public final class Gateway implements HttpHandler {
     }
 
     /// Adds the routes. The second version is how etcd 3.3 called this API.
-    public void addTo(HttpRoutes routes) {
-        routes.on(HttpMethod.POST, "/v3/{+" + PATH + "}", this)
-                .on(HttpMethod.POST, "/v3beta/{+" + PATH + "}", this)
-                .on(HttpMethod.GET, "/version", _ -> completedStage(VERSION));
+    public void addTo(HttpApi api) {
+        HttpApi.Route route = http -> Request.of(read(http)::start);
+        api.withErrors(Gateway::dropped)
+                .on(HttpMethod.POST, "/v3/{+" + PATH + "}", route)
+                .on(HttpMethod.POST, "/v3beta/{+" + PATH + "}", route)
+                .onHandler(HttpMethod.GET, "/version", _ -> completedStage(VERSION));
     }
 
-    @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+    private static HttpResponse dropped(int status, RequestFailure failure) {
+        return GatewayErrors.response(GatewayErrors.dropped(failure));
+    }
+
+    /// A call whose messages have been read.
+    @FunctionalInterface
+    public interface PreparedCall {
+        /// Calls the method, which passes the pipeline like any other call of it. Must run on the
+        /// event loop.
+        ///
+        /// @param caller pays for large responses
+        CompletableFuture<HttpResponse> start(Caller caller);
+    }
+
+    /// Reads the JSON of a request, on any thread.
+    public PreparedCall read(HttpRequest request) {
         var path = request.variable(PATH);
         var name = names.get(path);
         if (name == null) {
             return refusal(Status.NOT_FOUND, "etcd's API has nothing at /v3/" + path);
         }
         var method = methods.get(name);
-        return method == null
-                ? refusal(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name))
-                : method.call(request);
+        if (method == null) {
+            return refusal(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name));
+        }
+        try {
+            return method.read(request);
+        } catch (BadRequest wrong) {
+            return refusal(Status.INVALID_ARGUMENT, String.valueOf(wrong.getMessage()));
+        }
     }
 
-    private static CompletionStage<HttpResponse> refusal(Status code, String why) {
-        return completedStage(GatewayErrors.response(code.withDescription(why)));
+    private static PreparedCall refusal(Status code, String why) {
+        return _ -> completedFuture(GatewayErrors.response(code.withDescription(why)));
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.server.etcd.gateway;
 
+import io.balsa.server.group.RequestFailure;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.grpc.Status;
@@ -19,6 +20,11 @@ final class GatewayErrors {
                         body.put("error", message)
                                 .put("message", message)
                                 .put("code", failure.getCode().value()));
+    }
+
+    /// The error of a call whose JSON could not be read or written in time.
+    static Status dropped(RequestFailure failure) {
+        return Status.UNAVAILABLE.withDescription(failure.getMessage());
     }
 
     /// The last line of a stream that has failed.

@@ -1,30 +1,28 @@
 package io.balsa.server.etcd.gateway;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 
+import io.balsa.server.group.Caller;
 import io.balsa.server.http.BadRequest;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /// One method of a gRPC service, for requests in JSON.
 ///
-/// @param requestType the class of its requests
 /// @param emptyRequest a request without any field
 record GatewayMethod<Q, A>(
-        ServerMethodDefinition<Q, A> definition,
-        Class<Q> requestType,
-        Message emptyRequest,
-        AnswerWriter<A> answers) {
+        ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> answers) {
 
     /// Headers that begin with this become headers of the gRPC call, without it.
     private static final String METADATA = "grpc-metadata-";
@@ -34,8 +32,7 @@ record GatewayMethod<Q, A>(
 
     private static final Status TOO_MANY_STREAMS =
             Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: too many streams and clients that wait for locks: they may take up half"
-                            + " of limits.request_heap_percent. Ask another member");
+                    "balsa: too many streams and clients that wait for locks (limits.request_heap_percent): use another member");
 
     private static final String AUTHORIZATION = "authorization";
 
@@ -45,35 +42,34 @@ record GatewayMethod<Q, A>(
     /// @throws IllegalArgumentException if the messages of the method are not protobuf's
     static <Q, A> GatewayMethod<Q, A> of(ServerMethodDefinition<Q, A> definition) {
         var method = definition.getMethodDescriptor();
-        if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests
-                && requests.getMessagePrototype() instanceof Message empty) {
-            return new GatewayMethod<>(
-                    definition, requests.getMessageClass(), empty, AnswerWriter.of(method));
+        if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
+            var empty =
+                    DynamicMessage.getDefaultInstance(schema.getMethodDescriptor().getInputType());
+            return new GatewayMethod<>(definition, empty, AnswerWriter.of(method));
         }
         throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
     }
 
-    /// Starts a call.
-    CompletionStage<HttpResponse> call(HttpRequest http) {
+    /// Reads the messages of a call.
+    Gateway.PreparedCall read(HttpRequest http) throws BadRequest {
+        var requests = requests(http);
+        return caller -> start(http, requests, caller);
+    }
+
+    private CompletableFuture<HttpResponse> start(
+            HttpRequest http, List<Q> requests, Caller caller) {
         var method = definition.getMethodDescriptor();
-        List<Q> requests;
-        try {
-            requests = requests(http);
-        } catch (BadRequest wrong) {
-            var refusal = Status.INVALID_ARGUMENT.withDescription(wrong.getMessage());
-            return completedStage(GatewayErrors.response(refusal));
-        }
         if (!method.getType().serverSendsOneMessage()
                 && !http.connection().stayOpen().test(http.body().remaining())) {
-            return completedStage(GatewayErrors.response(TOO_MANY_STREAMS));
+            return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
         }
         InProcessCall.Client<A> client =
                 method.getType().serverSendsOneMessage()
-                        ? new SingleResponse<>(answers)
-                        : new ResponseStream<>(answers);
+                        ? new SingleResponse<>(answers, caller)
+                        : new ResponseStream<>(answers, caller);
         new InProcessCall<>(method, http.connection(), requests, client)
                 .start(definition.getServerCallHandler(), metadata(http));
-        return client.response();
+        return client.response().toCompletableFuture();
     }
 
     /// Without a body, a method that takes one message gets an empty one.
@@ -90,7 +86,12 @@ record GatewayMethod<Q, A>(
                     "%d messages: send at most %d in one request"
                             .formatted(messages.size(), MESSAGES_MAX));
         }
-        return messages.stream().map(requestType::cast).toList();
+        return messages.stream()
+                .map(message ->
+                        definition
+                                .getMethodDescriptor()
+                                .parseRequest(message.toByteString().newInput()))
+                .toList();
     }
 
     private static Metadata metadata(HttpRequest http) {

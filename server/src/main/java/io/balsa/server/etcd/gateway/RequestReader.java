@@ -1,5 +1,6 @@
 package io.balsa.server.etcd.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -8,7 +9,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -60,7 +60,7 @@ final class RequestReader {
     /// All messages in a body, one after the other.
     static List<Message> read(ByteBuffer body, Message prototype) throws BadRequest {
         var messages = new ArrayList<Message>();
-        try (var json = JSON.createParser(new ByteBufferBackedInputStream(body.duplicate()))) {
+        try (var json = JSON.createParser(Json.text(body))) {
             var reader = new RequestReader(json);
             while (json.nextToken() != null) {
                 var message = prototype.newBuilderForType();
@@ -134,7 +134,7 @@ final class RequestReader {
                             ? unsigned()
                             : integer(Long.MIN_VALUE, Long.MAX_VALUE);
             case BOOLEAN -> flag();
-            case STRING -> text("a string");
+            case STRING -> string();
             case BYTE_STRING -> bytes();
             case ENUM -> constant(field.getEnumType());
             case MESSAGE -> {
@@ -187,6 +187,15 @@ final class RequestReader {
             throw wrong(expected);
         }
         return json.getText();
+    }
+
+    /// Half of a surrogate pair has no UTF-8, and would become a question mark.
+    private String string() throws IOException, BadRequest {
+        var text = text("a string");
+        if (!UTF_8.newEncoder().canEncode(text)) {
+            throw wrong("valid Unicode");
+        }
+        return text;
     }
 
     /// Both alphabets are accepted, and the padding may be missing.

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.etcd.gateway.InProcessCall.Service;
+import io.balsa.server.group.Caller;
+import io.balsa.server.group.FailureCauses;
+import io.balsa.server.group.RequestFailure;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.StreamedBody;
 import io.balsa.server.port.CallErrorInterceptor;
@@ -46,6 +49,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
     private final AnswerWriter<A> answers;
+    private final Caller caller;
     private final AtomicLong pendingBytes = new AtomicLong();
     private volatile boolean isServiceWaiting;
     private volatile @Nullable Service service;
@@ -56,7 +60,8 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Used by these steps only.
     private boolean isOver;
 
-    ResponseStream(AnswerWriter<A> answers) {
+    ResponseStream(AnswerWriter<A> answers, Caller caller) {
+        this.caller = caller;
         this.answers = answers;
     }
 
@@ -110,7 +115,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         pendingBytes.addAndGet(bytes);
         then(() -> {
             response.complete(HttpResponse.streamed(200, "application/json", this));
-            if (!body.join().write(line(answers.json(message)))) {
+            if (!body.join().write(line(answers.json(message, caller).join()))) {
                 requireNonNull(service).cancel();
                 end(NO_MEMORY);
             }
@@ -156,9 +161,13 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         } catch (CancellationException _) {
             isOver = true; // The client has left meanwhile.
         } catch (RuntimeException failure) {
-            UNEXPECTED.log("could not send an answer as JSON", failure);
             requireNonNull(service).cancel();
-            end(CallErrorInterceptor.BUG);
+            if (FailureCauses.of(failure) instanceof RequestFailure dropped) {
+                end(GatewayErrors.dropped(dropped));
+            } else {
+                UNEXPECTED.log("could not send an answer as JSON", failure);
+                end(CallErrorInterceptor.BUG);
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.server.etcd.gateway;
 
+import io.balsa.server.group.Caller;
 import io.balsa.server.http.HttpResponse;
 import io.grpc.Status;
 
@@ -12,9 +13,11 @@ import java.util.concurrent.CompletionStage;
 final class SingleResponse<A> implements InProcessCall.Client<A> {
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AnswerWriter<A> answers;
+    private final Caller caller;
     private volatile @Nullable A answer;
 
-    SingleResponse(AnswerWriter<A> answers) {
+    SingleResponse(AnswerWriter<A> answers, Caller caller) {
+        this.caller = caller;
         this.answers = answers;
     }
 
@@ -35,9 +38,15 @@ final class SingleResponse<A> implements InProcessCall.Client<A> {
         if (!status.isOk() || message == null) {
             response.complete(GatewayErrors.response(status));
         } else {
-            response.completeAsync(
-                    () -> HttpResponse.json(200, answers.json(message)),
-                    Thread::startVirtualThread);
+            var _ =
+                    answers.json(message, caller)
+                            .whenComplete((json, failure) -> {
+                                if (failure == null) {
+                                    response.complete(HttpResponse.json(200, json));
+                                } else {
+                                    response.completeExceptionally(failure);
+                                }
+                            });
         }
     }
 }

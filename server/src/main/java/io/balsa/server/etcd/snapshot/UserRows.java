@@ -6,13 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Role;
 import io.balsa.kv.store.auth.User;
-import io.balsa.server.Sha256;
 import io.balsa.server.etcd.ByteStrings;
 import io.balsa.server.etcd.EtcdResponses;
 import io.balsa.server.etcd.snapshot.BoltWriter.Taker;
@@ -83,12 +81,11 @@ record UserRows(AuthState state) {
                     }
                 });
         var revision = Math.max(settings[1], AuthState.EMPTY.revision());
-        var secret = Sha256.digest();
+
         var users = new ArrayList<User>();
         database.forEach(
                 USERS,
                 (_, value) -> {
-                    secret.update(value);
                     var row = io.balsa.wire.etcd.User.parseFrom(value);
                     users.add(
                             new User(
@@ -101,8 +98,7 @@ record UserRows(AuthState state) {
         database.forEach(ROLES, (_, value) -> roles.add(role(value)));
         return users.isEmpty() && roles.isEmpty()
                 ? AuthState.EMPTY
-                : AuthState.of(
-                        settings[0] == 1, revision, Bytes.owning(secret.digest()), users, roles);
+                : AuthState.of(settings[0] == 1, revision, users, roles);
     }
 
     private static Role role(byte[] value) throws IOException {

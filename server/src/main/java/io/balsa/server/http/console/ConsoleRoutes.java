@@ -6,10 +6,10 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.HttpMethod;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
-import io.balsa.server.http.HttpRoutes;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -124,7 +124,7 @@ public final class ConsoleRoutes {
     /// @param cluster its name
     /// @param members where the members are, as in `http://10.0.0.1:*`
     public static void addTo(
-            HttpRoutes routes,
+            HttpApi routes,
             ConsoleMode mode,
             String cluster,
             Supplier<? extends Collection<String>> members) {
@@ -132,9 +132,9 @@ public final class ConsoleRoutes {
             return;
         }
         var console = new ConsoleRoutes(mode, cluster, members);
-        routes.on(HttpMethod.GET, "/", _ -> redirect("console/"));
-        routes.on(HttpMethod.GET, "/console", _ -> redirect("console/"));
-        routes.on(HttpMethod.GET, "/console/{+file}", console::file);
+        routes.onHandler(HttpMethod.GET, "/", _ -> redirect("console/"));
+        routes.onHandler(HttpMethod.GET, "/console", _ -> redirect("console/"));
+        routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);
     }
 
     /// The target is relative, so it is right behind a proxy with a path of its own, too.

@@ -1,62 +1,49 @@
 package io.balsa.server.http.failover;
 
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupRequest;
 import io.balsa.server.group.GroupRequest.AddLearner;
+import io.balsa.server.http.BadRequest;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.LocalMember;
 import io.balsa.server.http.MemberIds;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Request;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 
-/// `POST /admin/…`: changes the group. The answer is `{"Ok":null}` when the change is complete.
-final class FailoverAdmin {
-    private final GroupAdministration group;
-    private final LocalMember self;
+/// `POST /admin/…`: changes the cluster. The response is `{"Ok":null}` when the change is complete.
+record FailoverAdmin(MembershipRequests changes, LocalMember self) {
 
-    FailoverAdmin(GroupAdministration group, LocalMember self) {
-        this.group = group;
-        this.self = self;
+    /// Founds a cluster with this member alone. The body is ignored.
+    Request<HttpResponse> init(HttpRequest request) {
+        return changes.found(new TreeMap<>(Map.of(self.id(), self.peerAddress().toString())))
+                .map(FailoverAdmin::done);
     }
 
-    /// Creates a group with this member alone. The body is ignored.
-    CompletionStage<HttpResponse> init(HttpRequest request) {
-        var alone = new TreeMap<>(Map.of(self.id(), self.peerAddress().toString()));
-        return FailoverErrors.REPLIES.any(() -> group.found(alone), FailoverAdmin::done);
-    }
-
-    /// `{"node_id":2,"addr":"127.0.0.1:22380"}`, the address for other members. Answered when the
-    /// new member is up to date.
-    CompletionStage<HttpResponse> addLearner(HttpRequest request) {
-        return FailoverErrors.REPLIES.any(
-                () -> {
-                    var fields = Json.fields(request.body());
-                    var member = MemberIds.of(fields.node("node_id"));
-                    var address = fields.text("addr");
-                    fields.finish();
-                    return group.ask(
-                            new AddLearner(member, address, false, AddLearner.PATIENCE_NANOS)
-                                    .always());
-                },
-                FailoverAdmin::done);
+    /// `{"node_id":2,"addr":"127.0.0.1:22380"}`, the peer address. Completes when the new member is
+    /// up to date.
+    Request<HttpResponse> addLearner(HttpRequest request) throws BadRequest {
+        var fields = Json.fields(request.body());
+        var member = MemberIds.of(fields.node("node_id"));
+        var address = fields.text("addr");
+        fields.finish();
+        return changes.request(
+                        new AddLearner(member, address, false, AddLearner.PATIENCE_NANOS).always())
+                .map(FailoverAdmin::done);
     }
 
     /// `{"voters":[1,2,3]}`. All other voters are removed.
-    CompletionStage<HttpResponse> changeMembership(HttpRequest request) {
-        return FailoverErrors.REPLIES.any(
-                () -> {
-                    var fields = Json.fields(request.body());
-                    var voters = MemberIds.voters(fields.node("voters"));
-                    var retain = fields.flag("retain", false);
-                    fields.finish();
-                    return group.ask(new GroupRequest.ReplaceVoters(voters, retain).always());
-                },
-                FailoverAdmin::done);
+    Request<HttpResponse> changeMembership(HttpRequest request) throws BadRequest {
+        var fields = Json.fields(request.body());
+        var voters = MemberIds.voters(fields.node("voters"));
+        var retain = fields.flag("retain", false);
+        fields.finish();
+        return changes.request(new GroupRequest.ReplaceVoters(voters, retain).always())
+                .map(FailoverAdmin::done);
     }
 
     private static HttpResponse done(MembershipEntry entry) {

@@ -1,18 +1,16 @@
 package io.balsa.server.http.failover;
 
 import io.balsa.server.group.RequestFailure;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 
 /// `{"Err":"…"}`, or `{"Ok":…}` for success. The text says whether the request may have been
 /// carried out.
 final class FailoverErrors {
-    static final HttpReplies REPLIES = new HttpReplies(FailoverErrors::response);
 
     private FailoverErrors() {}
 
-    private static HttpResponse response(int status, RequestFailure failure) {
+    static HttpResponse response(int status, RequestFailure failure) {
         var outcome =
                 switch (failure.outcome()) {
                     case REFUSED -> "";

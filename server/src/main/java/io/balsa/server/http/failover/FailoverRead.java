@@ -5,36 +5,25 @@ import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
-
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 
 /// `POST /kv/read` with `{"key":"a"}` is answered with `{"Ok":{"value":…}}`: null if there is none,
 /// and `value_base64` if it is not text. A local read, which may be out of date.
-final class FailoverRead implements HttpHandler {
-    private final ReplicatedStore store;
-
-    FailoverRead(ReplicatedStore store) {
-        this.store = store;
-    }
+record FailoverRead(StoreRequests requests) implements HttpApi.Route {
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return FailoverErrors.REPLIES.store(() -> read(request), FailoverRead::form);
-    }
-
-    private CompletableFuture<StoreAnswer> read(HttpRequest request) throws BadRequest {
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var fields = Json.fields(request.body());
         var key = fields.bytes("key");
         fields.finish();
-        return store.read(RangeQuery.of(KeyRange.of(key)), Consistency.LOCAL);
+        return requests.read(RangeQuery.of(KeyRange.of(key)), Consistency.LOCAL)
+                .map(answer -> form(answer.result()));
     }
 
     private static HttpResponse form(KvResult result) {

@@ -3,44 +3,34 @@ package io.balsa.server.http.failover;
 import static io.balsa.server.http.HttpMethod.GET;
 import static io.balsa.server.http.HttpMethod.POST;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
-import io.balsa.server.auth.AdminGuard;
-import io.balsa.server.group.GroupAdministration;
-import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.HttpHandler;
-import io.balsa.server.http.HttpResponse;
-import io.balsa.server.http.HttpRoutes;
 import io.balsa.server.http.LocalMember;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.StoreRequests;
 
-/// The routes of this family.
+/// The routes of this family, except `GET /healthz`, which is among the health checks.
 public final class FailoverRoutes {
     private FailoverRoutes() {}
 
-    /// Adds the routes for all clients.
+    /// Adds the routes.
     ///
     /// @param self the addresses of this member
-    public static void addTo(HttpRoutes routes, ReplicatedStore store, LocalMember self) {
-        routes.on(GET, "/healthz", _ -> completedStage(HttpResponse.text(200, "ok")))
-                .on(GET, "/state", new FailoverState(store, self))
-                .on(POST, "/kv/write", new FailoverWrite(store))
-                .on(POST, "/kv/read", new FailoverRead(store));
-    }
-
-    /// Adds the routes that `guard` protects.
-    ///
-    /// @param self the addresses of this member
-    /// @param metrics answers `GET /admin/metrics`
-    public static void addAdmin(
-            HttpRoutes routes,
-            GroupAdministration group,
+    /// @param metrics serves `GET /admin/metrics`
+    public static void addTo(
+            HttpApi api,
+            StoreRequests requests,
+            MembershipRequests changes,
             LocalMember self,
-            AdminGuard guard,
             HttpHandler metrics) {
-        var admin = new FailoverAdmin(group, self);
-        routes.on(POST, "/admin/init", guard.protect(admin::init))
-                .on(POST, "/admin/add-learner", guard.protect(admin::addLearner))
-                .on(POST, "/admin/change-membership", guard.protect(admin::changeMembership))
-                .on(GET, "/admin/metrics", guard.protect(metrics));
+        var admin = new FailoverAdmin(changes, self);
+        api.withErrors(FailoverErrors::response)
+                .on(GET, "/state", new FailoverState(requests.store(), self))
+                .on(POST, "/kv/write", new FailoverWrite(requests))
+                .on(POST, "/kv/read", new FailoverRead(requests))
+                .on(POST, "/admin/init", admin::init)
+                .on(POST, "/admin/add-learner", admin::addLearner)
+                .on(POST, "/admin/change-membership", admin::changeMembership)
+                .onHandler(GET, "/admin/metrics", metrics);
     }
 }

@@ -7,43 +7,46 @@ import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
+import io.balsa.server.binding.HttpApi;
+import io.balsa.server.group.Caller;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.http.HttpHandler;
+import io.balsa.server.group.StoreAnswer;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.LocalMember;
 import io.balsa.server.http.RoleNames;
+import io.balsa.server.pipeline.Request;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /// `GET /state`: the state of this member, its group and its store. Works without a leader.
 ///
-/// `kv` contains the first pairs that are text, as many as fit, if the client may read all keys.
-/// `kv_truncated` says whether there are more.
-final class FailoverState implements HttpHandler {
+/// `kv` contains the first pairs that are text, as many as fit, if the client may read all keys and
+/// the member has caught up since it started. `kv_truncated` says whether there are more.
+record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi.Route {
     private static final int PAIRS_MAX = 1_000;
     private static final int PAIR_BYTES_MAX = 1 << 20;
 
-    private final ReplicatedStore store;
-    private final LocalMember self;
-
-    FailoverState(ReplicatedStore store, LocalMember self) {
-        this.store = store;
-        this.self = self;
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) {
+        return Request.of(call ->
+                        store.ask(
+                                kv -> first(kv, mayReadAll(kv, call) ? PAIRS_MAX : 0),
+                                Consistency.LOCAL))
+                .map(this::form, range -> new StoreAnswer(EntryId.NONE, range).isSmall());
     }
 
-    @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        var pairsMax = store.readObjections().apply(KeyRange.ALL) == null ? PAIRS_MAX : 0;
-        return FailoverErrors.REPLIES.any(
-                () -> store.ask(kv -> first(kv, pairsMax), Consistency.LOCAL), this::form);
+    /// The route is public, so the pipeline has not waited for this member to catch up.
+    private boolean mayReadAll(KvStore replica, Caller caller) {
+        return store.hasCaughtUp()
+                && replica.authorization().checkRead(caller.principal(), KeyRange.ALL) == null;
     }
 
     private static RangeResult first(KvStore store, int pairsMax) {

@@ -4,20 +4,17 @@ import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.PutResult;
 import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.SessionSerial;
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.StoreAnswer;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.WriteNumber;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.JsonFields;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /kv/write`: sets a key to a text, and answers `{"Ok":{"previous":…}}`.
 ///
@@ -26,25 +23,17 @@ import java.util.concurrent.CompletionStage;
 ///
 /// With a session, a repeated write with the same serial gets the first answer ([SessionSerial]).
 /// Without one, the serial is ignored.
-final class FailoverWrite implements HttpHandler {
-    private final ReplicatedStore store;
-
-    FailoverWrite(ReplicatedStore store) {
-        this.store = store;
-    }
+record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return FailoverErrors.REPLIES.store(() -> write(request), FailoverWrite::form);
-    }
-
-    private CompletableFuture<StoreAnswer> write(HttpRequest request) throws BadRequest {
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var fields = Json.fields(request.body());
         var key = fields.bytes("key");
         var put = new Operation.Put(key, fields.bytes("value"), true);
         var once = once(fields);
         fields.finish();
-        return store.write(put, once == null ? null : new WriteNumber(once, false));
+        return requests.write(put, once == null ? null : new WriteNumber(once, false))
+                .map(answer -> form(answer.result()));
     }
 
     private static @Nullable SessionSerial once(JsonFields fields) throws BadRequest {

@@ -3,6 +3,7 @@ package io.balsa.server.http.health;
 import io.balsa.raft.core.DiskState;
 import io.balsa.server.group.NotAMember;
 import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.health.ApplyProbe;
 import io.balsa.server.health.DiskProbe;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// `GET /health`: do the process and its disk work? 503 if not. Says nothing about the group,
+/// `GET /health`: do the apply thread and the disk work? 503 if not. Says nothing about the group,
 /// except in the field `health`, which etcd's clients read: it is `false` without a leader, and
 /// during an alarm that `?exclude=` does not name.
 ///
@@ -22,8 +23,10 @@ import java.util.concurrent.CompletionStage;
 final class HealthRoute implements HttpHandler {
     private final ReplicatedStore store;
     private final DiskProbe disk;
+    private final ApplyProbe apply;
 
-    HealthRoute(ReplicatedStore store, DiskProbe disk) {
+    HealthRoute(ReplicatedStore store, DiskProbe disk, ApplyProbe apply) {
+        this.apply = apply;
         this.store = store;
         this.disk = disk;
     }
@@ -41,7 +44,11 @@ final class HealthRoute implements HttpHandler {
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         var isLocal = request.parameter("serializable").orElse("").equals("true");
         var excluded = List.of(request.parameter("exclude").orElse("").split(","));
-        return problem().thenApply(problem -> form(problem, isLocal, excluded));
+        return problem()
+                .thenCombineAsync(
+                        apply.problem(),
+                        (ofDisk, ofApply) -> form(ofDisk.or(() -> ofApply), isLocal, excluded),
+                        request.connection().eventLoop());
     }
 
     private String reason(boolean isLocal, List<String> excluded) {

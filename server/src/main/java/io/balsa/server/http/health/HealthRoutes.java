@@ -4,13 +4,12 @@ import static io.balsa.server.http.HttpMethod.GET;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.raft.node.Consistency;
-import io.balsa.server.group.FailureCauses;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.health.ApplyProbe;
 import io.balsa.server.health.DiskProbe;
 import io.balsa.server.health.Readiness;
-import io.balsa.server.http.HttpRoutes;
+import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.health.HealthChecks.Check;
 
 import java.util.List;
@@ -23,10 +22,11 @@ public final class HealthRoutes {
 
     /// Adds the routes for health and readiness.
     public static void addProbes(
-            HttpRoutes routes, ReplicatedStore store, DiskProbe disk, Readiness readiness) {
+            HttpApi routes, ReplicatedStore store, DiskProbe disk, Readiness readiness) {
         var self = store.state().member();
-        var health = new HealthRoute(store, disk);
-        var localRead = new Check("serializable_read", () -> localReadProblem(store));
+        var apply = new ApplyProbe(store);
+        var health = new HealthRoute(store, disk, apply);
+        var localRead = new Check("serializable_read", apply::problem);
         var isAlive = new HealthChecks(List.of(new Check("disk", health::problem), localRead));
         var isReady =
                 new HealthChecks(
@@ -35,19 +35,17 @@ public final class HealthRoutes {
                                 localRead,
                                 new Check("linearizable_read", () -> readProblem(readiness)),
                                 new Check("non_learner", () -> learnerProblem(store))));
-        routes.on(GET, "/health", health)
-                .on(GET, "/ready", new ReadyRoute(self, readiness))
-                .on(GET, "/livez", isAlive)
-                .on(GET, "/livez/{check}", isAlive)
-                .on(GET, "/readyz", isReady)
-                .on(GET, "/readyz/{check}", isReady);
+        routes.onHandler(GET, "/health", health)
+                .onHandler(GET, "/healthz", _ -> apply.problem().thenApply(HealthRoutes::healthz))
+                .onHandler(GET, "/ready", new ReadyRoute(self, readiness))
+                .onHandler(GET, "/livez", isAlive)
+                .onHandler(GET, "/livez/{check}", isAlive)
+                .onHandler(GET, "/readyz", isReady)
+                .onHandler(GET, "/readyz/{check}", isReady);
     }
 
-    private static CompletionStage<Optional<String>> localReadProblem(ReplicatedStore store) {
-        return store.ask(KvStore::revision, Consistency.LOCAL)
-                .thenApply(_ -> Optional.<String>empty())
-                .exceptionally(failure ->
-                        Optional.of(String.valueOf(FailureCauses.of(failure).getMessage())));
+    private static HttpResponse healthz(Optional<String> problem) {
+        return HttpResponse.text(problem.isEmpty() ? 200 : 503, problem.orElse("ok"));
     }
 
     private static CompletionStage<Optional<String>> readProblem(Readiness readiness) {
@@ -71,7 +69,7 @@ public final class HealthRoutes {
     }
 
     /// Adds the route for the status.
-    public static void addStatus(HttpRoutes routes, ReplicatedStore store) {
-        routes.on(GET, "/status", new StatusRoute(store::state));
+    public static void addStatus(HttpApi routes, ReplicatedStore store) {
+        routes.onHandler(GET, "/status", new StatusRoute(store::state));
     }
 }

@@ -2,18 +2,16 @@ package io.balsa.server.http.keys;
 
 import io.balsa.server.group.RequestFailure;
 import io.balsa.server.group.RequestFailure.Outcome;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 
 /// `{"error":"…"}` with a status for the kind of failure. If the request was accepted first, also
 /// says whether it may have been carried out.
 final class KeyErrors {
-    static final HttpReplies REPLIES = new HttpReplies(KeyErrors::response);
 
     private KeyErrors() {}
 
-    private static HttpResponse response(int status, RequestFailure failure) {
+    static HttpResponse response(int status, RequestFailure failure) {
         return Json.response(
                 status,
                 body -> {

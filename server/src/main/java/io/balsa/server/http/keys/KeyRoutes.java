@@ -4,10 +4,10 @@ import static io.balsa.server.http.HttpMethod.DELETE;
 import static io.balsa.server.http.HttpMethod.GET;
 import static io.balsa.server.http.HttpMethod.POST;
 
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.http.HttpRoutes;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.lease.Leases;
 import io.balsa.server.metrics.RevisionTimes;
+import io.balsa.server.pipeline.StoreRequests;
 
 /// The routes of this family.
 ///
@@ -18,12 +18,14 @@ public final class KeyRoutes {
 
     /// Adds the routes for keys.
     public static void addTo(
-            HttpRoutes routes, ReplicatedStore store, Leases leases, RevisionTimes times) {
-        routes.on(GET, "/kv/{key}", new GetKey(store))
-                .on(POST, "/kv/{key}", new PostKey(store))
-                .on(DELETE, "/kv/{key}", new DeleteKey(store))
-                .on(POST, "/storage/sizes", new KeySizes(store))
-                .on(POST, "/storage/search", new KeySearch(store))
+            HttpApi api, StoreRequests requests, Leases leases, RevisionTimes times) {
+        var key = new SingleKey(requests);
+        api.withErrors(KeyErrors::response)
+                .on(GET, "/kv/{key}", key::read)
+                .on(POST, "/kv/{key}", key::put)
+                .on(DELETE, "/kv/{key}", key::delete)
+                .on(POST, "/storage/sizes", new KeySizes(requests.store()))
+                .on(POST, "/storage/search", new KeySearch(requests.store()))
                 .on(GET, "/leases", new LeaseList(leases))
                 .on(POST, "/storage/times", new TimesOfRevisions(times));
     }

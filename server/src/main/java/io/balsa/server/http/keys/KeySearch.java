@@ -1,71 +1,66 @@
 package io.balsa.server.http.keys;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvStore;
-import io.balsa.raft.node.Consistency;
+import io.balsa.kv.store.mvcc.OrderedPairs;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.JsonFields;
+import io.balsa.server.pipeline.AuditEvent;
+import io.balsa.server.pipeline.Request;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /storage/search` with `{"prefix":"YXBwLw==","text":"eA==","values":true}`, in Base64: the
 /// keys that begin with `prefix` and contain `text` behind it, or whose value does. A local read.
 ///
 /// An answer takes a fraction of a second, however many keys there are. The next one goes on `from`
 /// where it ended.
-final class KeySearch implements HttpHandler {
+record KeySearch(ReplicatedStore store) implements HttpApi.Route {
     private static final int FOUND_MAX = 200;
+    private static final int FOUND_BYTES_MAX = 1 << 20;
 
-    /// What an answer passes, and what one look at the store passes: others wait for that.
+    /// What one request covers.
     private static final long BYTES_MAX = 64 << 20;
 
-    private static final long BYTES_AT_A_TIME = 1 << 20;
-
-    /// What passing a pair costs, in bytes that could be searched meanwhile.
+    /// What passing a key-value costs, in bytes that could be searched meanwhile.
     private static final int PAIR_BYTES = 100;
 
-    private final ReplicatedStore store;
-
-    KeySearch(ReplicatedStore store) {
-        this.store = store;
-    }
-
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return KeyErrors.REPLIES.any(() -> search(request), Progress::form);
-    }
-
-    private CompletableFuture<Progress> search(HttpRequest request) throws BadRequest {
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var fields = Json.fields(request.body());
         var prefix = bytes(fields, "prefix");
         var from = bytes(fields, "from");
-        var text = new String(bytes(fields, "text").array(), ISO_8859_1);
-        var isInValues = fields.flag("values", false);
+        var wanted =
+                new Wanted(
+                        prefix.size(),
+                        new SubstringSearch(bytes(fields, "text").array()),
+                        fields.flag("values", false));
         fields.finish();
         var all = KeyRange.prefix(prefix);
-        var problem = store.readObjections().apply(all);
-        return problem == null
-                ? new Progress(new Wanted(prefix.size(), text, isInValues), all.end())
-                        .goOn(store, from.compareTo(all.key()) > 0 ? from : all.key())
-                : failedFuture(RequestFailure.of(problem));
+        var rest = new KeyRange(from.compareTo(all.key()) > 0 ? from : all.key(), all.end());
+        var requirement = Requirement.toRead(all);
+        return Request.of(call ->
+                        store.scan(
+                                call,
+                                requirement,
+                                pairs -> {
+                                    var search = new Search(wanted);
+                                    pairs.scan(rest, search);
+                                    return search.response();
+                                }))
+                .requiring(requirement)
+                .loggedAs(AuditEvent.read("search", all));
     }
 
     private static Bytes bytes(JsonFields fields, String name) throws BadRequest {
@@ -78,14 +73,10 @@ final class KeySearch implements HttpHandler {
         }
     }
 
-    /// @param text its bytes, each as a character: Java searches texts quickly
-    private record Wanted(int prefixBytes, String text, boolean isInValues) {
+    private record Wanted(int prefixBytes, SubstringSearch text, boolean isInValues) {
         boolean matches(KeyValue pair) {
-            return contains(pair.key(), prefixBytes) || (isInValues && contains(pair.value(), 0));
-        }
-
-        private boolean contains(Bytes bytes, int from) {
-            return new String(bytes.array(), from, bytes.size() - from, ISO_8859_1).contains(text);
+            return text.occursIn(pair.key().array(), prefixBytes)
+                    || (isInValues && text.occursIn(pair.value().array(), 0));
         }
 
         long cost(KeyValue pair) {
@@ -93,48 +84,35 @@ final class KeySearch implements HttpHandler {
         }
     }
 
-    /// How far a search is.
-    private static final class Progress {
+    /// One request's part of a search.
+    private static final class Search implements OrderedPairs.Visitor {
         private final Wanted wanted;
-        private final Bytes end;
         private final List<KeyValue> found = new ArrayList<>();
+        private long foundBytes;
         private long seen;
         private long bytes;
         private @Nullable Bytes next;
 
-        Progress(Wanted wanted, Bytes end) {
+        Search(Wanted wanted) {
             this.wanted = wanted;
-            this.end = end;
         }
 
-        CompletableFuture<Progress> goOn(ReplicatedStore store, Bytes from) {
-            return store.ask(replica -> look(replica, from), Consistency.LOCAL)
-                    .thenCompose(_ -> {
-                        var later = next;
-                        return later == null || found.size() == FOUND_MAX || bytes > BYTES_MAX
-                                ? completedFuture(this)
-                                : goOn(store, later);
-                    });
+        @Override
+        public boolean visit(KeyValue pair) {
+            if (found.size() == FOUND_MAX || foundBytes > FOUND_BYTES_MAX || bytes > BYTES_MAX) {
+                next = pair.key();
+                return false;
+            }
+            seen++;
+            bytes += wanted.cost(pair);
+            if (wanted.matches(pair)) {
+                found.add(pair.withoutValue());
+                foundBytes += pair.key().size();
+            }
+            return true;
         }
 
-        private Progress look(KvStore replica, Bytes from) {
-            next = null;
-            var bytesMax = bytes + BYTES_AT_A_TIME;
-            replica.scan(
-                    new KeyRange(from, end),
-                    pair -> {
-                        if (found.size() == FOUND_MAX || bytes > bytesMax) {
-                            next = pair.key();
-                            return false;
-                        }
-                        seen++;
-                        bytes += wanted.cost(pair);
-                        return !wanted.matches(pair) || found.add(pair);
-                    });
-            return this;
-        }
-
-        HttpResponse form() {
+        HttpResponse response() {
             return Json.response(
                     200,
                     body -> {

@@ -2,37 +2,39 @@ package io.balsa.server.http.keys;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvStore.Extent;
-import io.balsa.raft.node.Consistency;
+import io.balsa.kv.store.mvcc.OrderedPairs;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.group.RequestFailure;
+import io.balsa.server.group.Requirement;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
+import io.balsa.server.pipeline.Request;
 
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /storage/sizes` with `{"prefixes":["YXBwLw=="]}`, in Base64: how many keys begin with each
 /// prefix, and how many bytes these keys and their values have. The answer has the form
 /// `{"sizes":[{"keys":2,"bytes":31}]}`. A local read, which is cheap for any number of keys.
-final class KeySizes implements HttpHandler {
+record KeySizes(ReplicatedStore store) implements HttpApi.Route {
     private static final int PREFIXES_MAX = 1_000;
 
-    private final ReplicatedStore store;
-
-    KeySizes(ReplicatedStore store) {
-        this.store = store;
-    }
-
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return KeyErrors.REPLIES.any(() -> measure(ranges(request)), KeySizes::form);
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var ranges = ranges(request);
+        Requirement toReadAll =
+                (authorization, principal) ->
+                        authorization.unless(
+                                principal,
+                                user ->
+                                        ranges.stream()
+                                                .allMatch(keys ->
+                                                        authorization.state().mayRead(user, keys)));
+        return Request.of(call -> store.scan(call, toReadAll, pairs -> response(pairs, ranges)))
+                .requiring(toReadAll);
     }
 
     private static List<KeyRange> ranges(HttpRequest request) throws BadRequest {
@@ -55,24 +57,15 @@ final class KeySizes implements HttpHandler {
         return ranges;
     }
 
-    private CompletableFuture<List<Extent>> measure(List<KeyRange> ranges) {
-        var objections = store.readObjections();
-        for (var range : ranges) {
-            var problem = objections.apply(range);
-            if (problem != null) {
-                return CompletableFuture.failedFuture(RequestFailure.of(problem));
-            }
-        }
-        return store.ask(now -> ranges.stream().map(now::extent).toList(), Consistency.LOCAL);
-    }
-
-    private static HttpResponse form(List<Extent> sizes) {
+    private static HttpResponse response(OrderedPairs pairs, List<KeyRange> ranges) {
         return Json.response(
                 200,
                 body -> {
                     var list = body.putArray("sizes");
-                    for (var size : sizes) {
-                        list.addObject().put("keys", size.keys()).put("bytes", size.bytes());
+                    for (var keys : ranges) {
+                        list.addObject()
+                                .put("keys", pairs.count(keys))
+                                .put("bytes", pairs.bytes(keys));
                     }
                 });
     }

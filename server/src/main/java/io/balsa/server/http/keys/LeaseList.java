@@ -1,23 +1,22 @@
 package io.balsa.server.http.keys;
 
-import io.balsa.server.http.HttpHandler;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.lease.Leases;
-
-import java.util.concurrent.CompletionStage;
+import io.balsa.server.pipeline.Request;
 
 /// `GET /leases`: how many leases there are, and the first ones with their times and first keys, in
 /// Base64. With etcd's API, each lease would be a request.
-record LeaseList(Leases leases) implements HttpHandler {
+record LeaseList(Leases leases) implements HttpApi.Route {
     private static final int LEASES_MAX = 500;
     private static final int KEYS_MAX = 10;
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+    public Request<HttpResponse> request(HttpRequest request) {
         // One key more shows that there are more.
-        return KeyErrors.REPLIES.any(() -> leases.some(LEASES_MAX, KEYS_MAX + 1), LeaseList::form);
+        return leases.some(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
     }
 
     private static HttpResponse form(Leases.Some some) {

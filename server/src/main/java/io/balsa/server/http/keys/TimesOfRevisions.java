@@ -1,29 +1,27 @@
 package io.balsa.server.http.keys;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.metrics.RevisionTimes;
 import io.balsa.server.metrics.RevisionTimes.Span;
+import io.balsa.server.pipeline.Request;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /storage/times` with `{"revisions":[3]}`: when each revision was made, as far as this
 /// member remembers. The answer has the form `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
-record TimesOfRevisions(RevisionTimes times) implements HttpHandler {
+record TimesOfRevisions(RevisionTimes times) implements HttpApi.Route {
     private static final int REVISIONS_MAX = 1_000;
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return KeyErrors.REPLIES.any(
-                () -> completedFuture(revisions(request).stream().map(times::of).toList()),
-                TimesOfRevisions::form);
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var revisions = revisions(request);
+        return Request.of(
+                call -> call.compute(() -> form(revisions.stream().map(times::of).toList())));
     }
 
     private static List<Long> revisions(HttpRequest request) throws BadRequest {

@@ -2,26 +2,27 @@ package io.balsa.server.http.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.HttpHandler;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.metrics.ServerMetrics;
-
-import java.util.concurrent.CompletionStage;
+import io.balsa.server.pipeline.Request;
 
 /// `GET /metrics`: metrics in Prometheus' format, or with `Accept: application/json` the member's
 /// state as JSON.
 ///
 /// @param json answers requests for JSON
-public record MetricsRoute(ServerMetrics metrics, HttpHandler json) implements HttpHandler {
+public record MetricsRoute(ServerMetrics metrics, HttpHandler json) implements HttpApi.Route {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+    public Request<HttpResponse> request(HttpRequest request) {
         var wanted = request.header("accept").orElse("");
         if (wanted.contains("application/json") && !wanted.contains("text/plain")) {
-            return json.handle(request);
+            return Request.of(_ -> json.handle(request).toCompletableFuture());
         }
-        return metrics.text().thenApply(text -> HttpResponse.of(200, TEXT, UTF_8.encode(text)));
+        return Request.of(_ -> metrics.refresh())
+                .mapLarge(_ -> HttpResponse.of(200, TEXT, UTF_8.encode(metrics.scrape())));
     }
 }

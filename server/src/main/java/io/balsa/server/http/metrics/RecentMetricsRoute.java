@@ -1,33 +1,33 @@
 package io.balsa.server.http.metrics;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 
-import io.balsa.server.http.HttpHandler;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.metrics.RecentMetrics;
-
-import java.util.concurrent.CompletionStage;
+import io.balsa.server.pipeline.Request;
 
 /// `GET /metrics/recent`: what this member measured within the last hour, for charts.
-public record RecentMetricsRoute(RecentMetrics metrics) implements HttpHandler {
+public record RecentMetricsRoute(RecentMetrics metrics) implements HttpApi.Route {
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+    public Request<HttpResponse> request(HttpRequest request) {
+        return Request.of(call -> call.compute(this::response));
+    }
+
+    private HttpResponse response() {
         var recording = metrics.recording();
-        return completedStage(
-                Json.response(
-                        200,
-                        body -> {
-                            body.put("end_unix_ms", recording.endMillis())
-                                    .put("interval_ms", recording.intervalMillis());
-                            var series = body.putObject("series");
-                            recording
-                                    .series()
-                                    .forEach((name, values) -> fill(series.putArray(name), values));
-                        }));
+        return Json.response(
+                200,
+                body -> {
+                    body.put("end_unix_ms", recording.endMillis())
+                            .put("interval_ms", recording.intervalMillis());
+                    var series = body.putObject("series");
+                    recording
+                            .series()
+                            .forEach((name, values) -> fill(series.putArray(name), values));
+                });
     }
 
     /// JSON has no other way to write that there is no number.

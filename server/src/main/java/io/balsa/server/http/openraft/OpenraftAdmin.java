@@ -5,44 +5,32 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.server.group.GroupAdministration;
 import io.balsa.server.group.GroupRequest;
 import io.balsa.server.group.GroupRequest.AddLearner;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.JsonFields;
 import io.balsa.server.http.LocalMember;
 import io.balsa.server.http.MemberIds;
+import io.balsa.server.pipeline.MembershipRequests;
+import io.balsa.server.pipeline.Request;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /init`, `/add-learner` and `/change-membership`, each with the older and the newer form of
 /// the body.
-final class OpenraftAdmin {
+record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     private static final String FIRST_MEMBERS =
             "the first members are written as [[1,\"host:port\"],[2,\"host:port\"]]";
 
-    private final GroupAdministration group;
-    private final LocalMember self;
-    private final HttpReplies replies;
-
-    OpenraftAdmin(GroupAdministration group, LocalMember self, HttpReplies replies) {
-        this.group = group;
-        this.self = self;
-        this.replies = replies;
-    }
-
     /// Nothing, `[]` or `{}` for this member alone. For several: `[[1,"host:port"],…]`, or with
     /// `{"raft_addr":"host:port"}` instead of the address.
-    CompletionStage<HttpResponse> init(HttpRequest request) {
-        return replies.any(
-                () -> group.found(first(request)),
-                _ -> Json.response(200, body -> body.putNull("Ok")));
+    Request<HttpResponse> init(HttpRequest request) throws BadRequest {
+        return changes.found(first(request))
+                .map(_ -> Json.response(200, body -> body.putNull("Ok")));
     }
 
     private SortedMap<MemberId, String> first(HttpRequest request) throws BadRequest {
@@ -67,14 +55,10 @@ final class OpenraftAdmin {
     /// `[2,"host:port"]`, `[2,"client host:port","peer host:port"]` or
     /// `{"node_id":2,"api_addr":"…","raft_addr":"host:port"}`. Answered when the new member is up
     /// to date.
-    CompletionStage<HttpResponse> addLearner(HttpRequest request) {
-        return replies.any(
-                () -> {
-                    var body = Json.value(request.body());
-                    var learner = body.isArray() ? older(body) : newer(body);
-                    return group.ask(learner.always());
-                },
-                this::done);
+    Request<HttpResponse> addLearner(HttpRequest request) throws BadRequest {
+        var body = Json.value(request.body());
+        var learner = body.isArray() ? older(body) : newer(body);
+        return changes.request(learner.always()).map(this::done);
     }
 
     private static GroupRequest older(JsonNode body) throws BadRequest {
@@ -119,13 +103,10 @@ final class OpenraftAdmin {
     }
 
     /// `[1,2,3]`, or `{"members":[1,2,3],"retain":true}` to keep the others as learners.
-    CompletionStage<HttpResponse> changeMembership(HttpRequest request) {
-        return replies.any(
-                () -> {
-                    var body = Json.value(request.body());
-                    return group.ask(body.isObject() ? retaining(body) : replacing(body, false));
-                },
-                this::done);
+    Request<HttpResponse> changeMembership(HttpRequest request) throws BadRequest {
+        var body = Json.value(request.body());
+        return changes.request(body.isObject() ? retaining(body) : replacing(body, false))
+                .map(this::done);
     }
 
     private static GroupRequest.Conditional retaining(JsonNode body) throws BadRequest {
@@ -146,7 +127,7 @@ final class OpenraftAdmin {
                 200,
                 body -> {
                     var ok = body.putObject("Ok");
-                    OpenraftJson.putEntry(ok, "log_id", entry.id(), group.state());
+                    OpenraftJson.putEntry(ok, "log_id", entry.id(), changes.group().state());
                     ok.putObject("data").putNull("value");
                     OpenraftJson.fillMembership(ok.putObject("membership"), entry.membership());
                 });

@@ -1,9 +1,9 @@
 package io.balsa.server.http.openraft;
 
 import io.balsa.raft.node.RaftState;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.FailureCategory;
 import io.balsa.server.group.RequestFailure;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /// `{"Err":{…}}` with status 200 for everything that the group answers. Only requests that cannot
 /// be parsed get 400, with plain text.
-record OpenraftErrors(Supplier<RaftState> state) implements HttpReplies.FailureForm {
+record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat {
     @Override
     public HttpResponse of(int status, RequestFailure failure) {
         if (status == 400) {

@@ -9,23 +9,22 @@ import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletionStage;
 
 /// Reads the key in the body: `"foo"`. A value that is not text is returned in Base64, in a field
 /// whose name ends with `_base64`.
-record OpenraftRead(ReplicatedStore store, HttpReplies replies, Consistency consistency, Form form)
-        implements HttpHandler {
+record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
+        implements HttpApi.Route {
 
     /// The form of the value in the answer.
     enum Form {
@@ -55,10 +54,9 @@ record OpenraftRead(ReplicatedStore store, HttpReplies replies, Consistency cons
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return replies.store(
-                () -> store.read(RangeQuery.of(KeyRange.of(key(request.body()))), consistency),
-                this::answer);
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        return requests.read(RangeQuery.of(KeyRange.of(key(request.body()))), consistency)
+                .map(found -> answer(found.result()));
     }
 
     private static Bytes key(ByteBuffer body) throws BadRequest {

@@ -6,18 +6,17 @@ import io.balsa.kv.store.Compare;
 import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.kv.store.Operation;
-import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.binding.HttpApi;
 import io.balsa.server.group.StoreAnswer;
 import io.balsa.server.http.BadRequest;
-import io.balsa.server.http.HttpHandler;
-import io.balsa.server.http.HttpReplies;
 import io.balsa.server.http.HttpRequest;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.Json;
 import io.balsa.server.http.JsonFields;
+import io.balsa.server.pipeline.Request;
+import io.balsa.server.pipeline.StoreRequests;
 
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /// `POST /write`:
 ///
@@ -26,27 +25,21 @@ import java.util.concurrent.CompletionStage;
 ///
 /// A version is the revision of the write that set the value; 0 if there is none. If the expected
 /// version is wrong, nothing changes, and the answer contains null.
-final class OpenraftWrite implements HttpHandler {
-    private final ReplicatedStore store;
-    private final HttpReplies replies;
+record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
 
-    OpenraftWrite(ReplicatedStore store, HttpReplies replies) {
-        this.store = store;
-        this.replies = replies;
-    }
+    private static final int SMALL_CHARACTERS_MAX = 16 << 10;
 
     private record Wanted(Operation command, String value) {}
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        Wanted wanted;
-        try {
-            wanted = wanted(request);
-        } catch (BadRequest wrong) {
-            return replies.refusal(wrong);
-        }
-        return replies.answer(
-                () -> store.write(wanted.command, null), answer -> form(answer, wanted.value));
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var wanted = wanted(request);
+        // The response repeats the value.
+        return requests.write(wanted.command, null)
+                .map(
+                        answer -> form(answer, wanted.value),
+                        answer ->
+                                answer.isSmall() && wanted.value.length() <= SMALL_CHARACTERS_MAX);
     }
 
     private static Wanted wanted(HttpRequest request) throws BadRequest {
@@ -80,7 +73,7 @@ final class OpenraftWrite implements HttpHandler {
                 200,
                 body -> {
                     var ok = body.putObject("Ok");
-                    OpenraftJson.putEntry(ok, "log_id", answer.at(), store.state());
+                    OpenraftJson.putEntry(ok, "log_id", answer.at(), requests.store().state());
                     fill(ok.putObject("data"), answer.result(), value);
                     ok.putNull("membership");
                 });

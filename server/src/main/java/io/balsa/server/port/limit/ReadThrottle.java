@@ -30,18 +30,22 @@ import java.util.concurrent.ConcurrentMap;
 /// the owner's paused connections, so more connections do not buy more time.
 ///
 /// One read of 64 KiB can hold thousands of calls, and everybody waits while they are processed. So
-/// reads are small until the owner is trusted, and while it has paused connections.
+/// reads are small until the owner is trusted, and while it has paused connections. Otherwise their
+/// size follows what the bytes of this connection cost, so that a turn takes about a millisecond.
 ///
 /// The first handler of its pipeline. Belongs to the event loop of the connection.
 public final class ReadThrottle extends ChannelDuplexHandler {
     private static final int READS_PER_TURN = 2;
     private static final int SMALL_READ_BYTES = 2 << 10;
 
+    private static final int LARGE_READ_BYTES = 64 << 10;
+    private static final long TURN_NANOS = MILLISECONDS.toNanos(1);
+
     private static final int FREE_PENALTIES_MAX = 32;
     private static final long FREE_PENALTY_INTERVAL_NANOS = MILLISECONDS.toNanos(500);
 
-    /// About ten times what it costs to refuse a call.
-    private static final long PENALTY_NANOS = MICROSECONDS.toNanos(250);
+    /// About twenty times what it costs to refuse a call and to send the error.
+    private static final long PENALTY_NANOS = MICROSECONDS.toNanos(1_000);
 
     private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(10);
 
@@ -67,6 +71,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     private long probationEndNanos;
     private boolean isPaused;
     private boolean wantsToRead = true;
+    private int readBytesMax = SMALL_READ_BYTES;
     private int readsWhilePaused;
     private int requestsSinceRead;
     private @Nullable Runnable onResume;
@@ -142,7 +147,20 @@ public final class ReadThrottle extends ChannelDuplexHandler {
             return;
         }
         requestsSinceRead = 0;
+        var count = bytes instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+        var start = now();
         context.fireChannelRead(bytes);
+        if (count >= readBytesMax / 2) {
+            resizeReads(now() - start);
+        }
+    }
+
+    private void resizeReads(long readNanos) {
+        if (readNanos > TURN_NANOS / READS_PER_TURN) {
+            readBytesMax = Math.max(SMALL_READ_BYTES, readBytesMax / 2);
+        } else {
+            readBytesMax = Math.min(LARGE_READ_BYTES, readBytesMax * 2);
+        }
     }
 
     /// Netty's decoders request more data whenever automatic reading is off.
@@ -205,7 +223,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
             return allocator.ioBuffer(
-                    readsLittle() ? Math.min(guess(), SMALL_READ_BYTES) : guess());
+                    Math.min(guess(), readsLittle() ? SMALL_READ_BYTES : readBytesMax));
         }
 
         @Override

@@ -108,8 +108,8 @@ public final class SharedBudget {
         return Math.min(bytesMax / UNTRUSTED_DIVISOR, share(bytesMax, trusted.bytes));
     }
 
-    private static long share(long budget, double heldByOthers) {
-        var left = budget - heldByOthers;
+    private static long share(long budget, long heldByOthers) {
+        var left = (double) (budget - heldByOthers);
         return left <= 0 ? 0 : (long) (left * left / (left + (double) budget / HEADROOM_DIVISOR));
     }
 }

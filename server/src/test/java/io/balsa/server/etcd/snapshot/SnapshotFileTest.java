@@ -183,7 +183,9 @@ class SnapshotFileTest {
                 .extracting(User::name, User::passwordHash, User::roles)
                 .containsExactly(
                         tuple("cert", "", Set.of()), tuple("root", "some hash", Set.of("root")));
-        assertThat(restored.auth().tokenKey().size()).isEqualTo(32);
+        assertThat(restored.auth().tokenKey())
+                .as("a backup cannot sign tokens")
+                .isEqualTo(Bytes.EMPTY);
         var another = new KvStore();
         try (var snapshot = SnapshotFile.open(file)) {
             another.restore(snapshot);

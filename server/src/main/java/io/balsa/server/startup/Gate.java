@@ -1,0 +1,60 @@
+package io.balsa.server.startup;
+
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.StartException;
+import io.balsa.server.admission.Budgets;
+import io.balsa.server.auth.AdminPolicy;
+import io.balsa.server.auth.AdminToken;
+import io.balsa.server.auth.Authenticator;
+import io.balsa.server.auth.Login;
+import io.balsa.server.auth.Passwords;
+import io.balsa.server.auth.TokenFile;
+import io.balsa.server.auth.UserTokens;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.group.ReplicatedStore;
+import io.balsa.server.pipeline.AccessControl;
+import io.balsa.server.pipeline.Pipeline;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.ScheduledExecutorService;
+
+/// What stands between a member and its clients.
+record Gate(Pipeline pipeline, AccessControl access, Login login) {
+
+    /// @param timer runs short tasks
+    /// @param timeoutNanos how long a request may wait for its turn
+    static Gate open(
+            ServerConfig config,
+            OpenResources parts,
+            ReplicatedStore store,
+            ScheduledExecutorService timer,
+            long timeoutNanos)
+            throws StartException {
+        var admin = config.security().admin();
+        var tls = config.security().clients();
+        var tokens = new UserTokens();
+        var authenticator =
+                new Authenticator(
+                        tokens,
+                        adminToken(admin.token(), parts),
+                        tls == null || tls.commonNameIsUser());
+        var access =
+                new AccessControl(
+                        store,
+                        authenticator,
+                        new AdminPolicy(admin.token() != null, admin.admitsCertificates()));
+        var budgets = parts.keep(new Budgets(timer, timeoutNanos));
+        var passwords = parts.keep(new Passwords(timer, timeoutNanos, System::nanoTime));
+        return new Gate(new Pipeline(access, budgets), access, new Login(store, passwords, tokens));
+    }
+
+    private static @Nullable AdminToken adminToken(@Nullable TokenFile file, OpenResources parts)
+            throws StartException {
+        try {
+            return file == null ? null : parts.keep(AdminToken.open(file));
+        } catch (TokenFile.UnusableException unusable) {
+            throw new StartException("no admin token: " + unusable.getMessage(), unusable);
+        }
+    }
+}
