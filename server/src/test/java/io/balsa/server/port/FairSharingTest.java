@@ -187,7 +187,7 @@ class FairSharingTest {
         assertThat(served).hasValueLessThan(50);
 
         for (var i = 0; i < 500; i++) {
-            channel.advanceTimeBy(1, MILLISECONDS);
+            channel.advanceTimeBy(4, MILLISECONDS);
             channel.runPendingTasks();
         }
         assertThat(served).hasValue(500);

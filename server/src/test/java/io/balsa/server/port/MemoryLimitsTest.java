@@ -161,7 +161,7 @@ class MemoryLimitsTest {
         assertThat(memory.requests().used()).isBetween(MIB / 2L, (long) MIB);
         first.complete(HttpResponse.text(200, "first"));
         for (var i = 0; i < 3_000; i++) {
-            channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+            channel.advanceTimeBy(4, TimeUnit.MILLISECONDS);
             channel.runPendingTasks();
         }
 

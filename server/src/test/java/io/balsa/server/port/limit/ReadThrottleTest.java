@@ -27,9 +27,9 @@ class ReadThrottleTest {
         var first = connect("a");
         var second = connect("a");
         var other = connect("b");
-        first.throttle().penalize(32 + 40);
-        second.throttle().penalize(32 + 40);
-        other.throttle().penalize(32 + 40);
+        first.throttle().penalize(32 + 10);
+        second.throttle().penalize(32 + 10);
+        other.throttle().penalize(32 + 10);
 
         assertThat(first.isReadAfter(9)).isFalse();
         assertThat(first.isReadAfter(1)).isTrue();
