@@ -31,6 +31,14 @@ public final class AuthCommand {
         return change(options, AsyncUsers::disable, "nobody needs a permission now");
     }
 
+    @Command(
+            name = "rotate-key",
+            description = "Replaces the key that signs tokens. All users must log in again.")
+    int rotateKey(@Mixin ClientCommandOptions options) {
+        return change(
+                options, AsyncUsers::rotateTokenKey, "rotated the key: all tokens are invalid");
+    }
+
     @Command(name = "status", description = "Shows whether requests need permissions.")
     int status(@Mixin ClientCommandOptions options) {
         var command = spec.commandLine();

@@ -29,6 +29,8 @@ import io.balsa.wire.etcd.AuthUserListRequest;
 import io.balsa.wire.etcd.AuthUserRevokeRoleRequest;
 import io.balsa.wire.etcd.Permission;
 import io.balsa.wire.etcd.UserAddOptions;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.RotateTokenKeyRequest;
 import io.grpc.MethodDescriptor;
 
 import java.time.Duration;
@@ -63,6 +65,14 @@ public final class AsyncUsers {
     /// Members ask nobody for permissions any more. Users and roles stay.
     public CompletableFuture<Void> disable() {
         return change(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance());
+    }
+
+    /// Replaces the key that signs tokens, for example because a member's disk has leaked. Every
+    /// token becomes invalid, and clients log in again. Not available with etcd.
+    public CompletableFuture<Void> rotateTokenKey() {
+        return change(
+                AdminServiceGrpc.getRotateTokenKeyMethod(),
+                RotateTokenKeyRequest.getDefaultInstance());
     }
 
     /// Do members ask for permissions?

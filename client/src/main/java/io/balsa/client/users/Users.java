@@ -34,6 +34,11 @@ public final class Users {
         BlockingCalls.change(users.disable());
     }
 
+    /// See [AsyncUsers#rotateTokenKey].
+    public void rotateTokenKey() {
+        BlockingCalls.change(users.rotateTokenKey());
+    }
+
     /// See [AsyncUsers#isEnabled].
     public boolean isEnabled() {
         return BlockingCalls.read(users.isEnabled());
