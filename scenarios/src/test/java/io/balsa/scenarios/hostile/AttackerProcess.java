@@ -22,7 +22,6 @@ final class AttackerProcess implements AutoCloseable {
         var command =
                 new ArrayList<>(
                         List.of(
-                                "nice",
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "--enable-native-access=ALL-UNNAMED",
                                 "-XX:+UseSerialGC",
@@ -34,12 +33,21 @@ final class AttackerProcess implements AutoCloseable {
                                 System.getProperty("java.class.path"),
                                 Attacker.class.getName(),
                                 attacks));
+        command.addAll(0, lowestPriority());
         ports.forEach(port -> command.add(port.toString()));
         process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();
+    }
+
+    /// On Linux, a thread of a member preempts it at once. After `nice`, it may have to wait for a
+    /// time slice.
+    private static List<String> lowestPriority() {
+        return Files.isExecutable(Path.of("/usr/bin/chrt"))
+                ? List.of("chrt", "--idle", "0")
+                : List.of("nice");
     }
 
     /// Waits until the hostile users have logged in, or the last command has been carried out.

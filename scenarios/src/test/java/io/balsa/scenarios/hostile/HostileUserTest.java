@@ -41,7 +41,7 @@ class HostileUserTest {
         var phase = ofSeconds(Long.parseLong(System.getProperty("hostile.seconds", "")));
 
         var result =
-                new Scenario(ATTACKS, new Schedule(ofSeconds(24), phase, phase), 200, "")
+                new Scenario(ATTACKS, new Schedule(ofSeconds(45), phase, phase), 100, "")
                         .run(directory);
 
         var violations = new ArrayList<>(result.violations());

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 record Scenario(String attacks, Schedule schedule, int putsPerSecond, String javaOptions) {
     private static final Path LAUNCHER = Path.of("../deploy/launcher/balsa");
 
-    /// @param warmUp has a first run of the attacks in its second quarter, unless it is zero
+    /// @param warmUp is mostly a first run of the attacks, so that the JIT compilers of three
+    ///   members, which share the CPUs, are not what is measured. May be zero
     /// @param calm before the attack, and again after it
     record Schedule(Duration warmUp, Duration calm, Duration attack) {}
 
@@ -72,9 +73,9 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
         attacker.awaitReady();
         honest.start(putsPerSecond);
         if (!schedule.warmUp().isZero()) {
-            waitFor(schedule.warmUp().dividedBy(4));
-            attack(attacker, schedule.warmUp().dividedBy(4));
-            waitFor(schedule.warmUp().dividedBy(2));
+            waitFor(schedule.warmUp().dividedBy(10));
+            attack(attacker, schedule.warmUp().multipliedBy(7).dividedBy(10));
+            waitFor(schedule.warmUp().dividedBy(5));
         }
         var warmUpSummaries = attacker.summaries().size();
         honest.enter(Phase.CALM);
