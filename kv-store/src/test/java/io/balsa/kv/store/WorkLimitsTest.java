@@ -85,6 +85,28 @@ class WorkLimitsTest {
         assertThat(apply(txn, new WorkLimits(4 * KEYS, 1 << 20))).isInstanceOf(TxnResult.class);
     }
 
+    @Test
+    void aFewLargeValuesAreNotSortedWhereOthersWait() {
+        for (var key : List.of("large/1", "large/2")) {
+            apply(new Put(Bytes.of(key), Bytes.of("v".repeat(500_000)), false), WorkLimits.DEFAULT);
+        }
+        var query = RangeQuery.of(KeyRange.prefix(Bytes.of("large/"))).limited(1);
+        var sorted = query.sorted(SortBy.VALUE, Order.ASCENDING);
+
+        assertThat(store.read(query, WorkLimits.DEFAULT)).isInstanceOf(RangeResult.class);
+        assertThat(List.of(sorted, sorted.at(store.revision() - 1)))
+                .allMatch(
+                        each -> store.read(each, WorkLimits.DEFAULT) instanceof LazyResult.Unmade);
+    }
+
+    @Test
+    void theCostOfATransactionIncludesTheKeysUpToTheLimitOfARange() {
+        var txn = txn(RangeQuery.of(KeyRange.ALL).limited(KEYS), 1);
+
+        assertThat(store.keysMax(new Command.Execute(txn, null, WorkLimits.DEFAULT), 0))
+                .isGreaterThan(KEYS);
+    }
+
     /// Mostly reads around a write.
     private static Operation txn(RandomCommands random) {
         var reads = Stream.generate(random::query).limit(6).map(Operation.class::cast).toList();

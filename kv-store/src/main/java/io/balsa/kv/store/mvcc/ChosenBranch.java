@@ -17,7 +17,7 @@ import java.util.List;
 /// @param inner the branches of the nested transactions among `operations`, in order
 record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBranch> inner) {
     /// Comparing this many bytes of values takes as long as looking at another key.
-    private static final int KEY_BYTES = 256;
+    static final int KEY_BYTES = 256;
 
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 

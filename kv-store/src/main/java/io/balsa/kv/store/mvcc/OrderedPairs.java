@@ -16,6 +16,11 @@ public interface OrderedPairs {
     /// The bytes of all keys and values in a range. Cheap, however many there are.
     long bytes(KeyRange keys);
 
+    /// No pair that is not in the heap has more bytes. Any thread can ask.
+    default long largestPairOnDisk() {
+        return 0;
+    }
+
     /// Passes the pairs of a range to `visitor` in ascending order. The visitor must not change the
     /// store.
     void scan(KeyRange keys, Visitor visitor);

@@ -32,11 +32,6 @@ public interface OrderedStore extends LatestPairs {
     /// Are the pairs in the heap? Then it costs nothing to keep one of them elsewhere, too.
     boolean isInMemory();
 
-    /// No pair that is not in the heap has more bytes. Any thread can ask.
-    default long largestPairOnDisk() {
-        return 0;
-    }
-
     /// Removes everything.
     void clear();
 }

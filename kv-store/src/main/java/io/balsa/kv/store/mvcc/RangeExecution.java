@@ -16,15 +16,40 @@ import java.util.PriorityQueue;
 
 /// Answers range queries.
 final class RangeExecution {
+    /// Up to here, an estimate is not worth a lookup on disk.
+    private static final int FEW_BYTES = 64 << 10;
+
     private RangeExecution() {}
 
-    /// The largest number of keys that an answer may have to read. Cheap.
+    /// The largest number of keys that an answer may have to read. Bytes that are compared or
+    /// loaded from disk count as keys, too. Cheap.
     static long keysToRead(OrderedPairs pairs, RangeQuery query) {
-        if (pairs instanceof PastPairs past && !query.keys().isSingle()) {
-            // The pairs are counted first, and then returned.
-            return 1 + 2 * past.countMax(query.keys());
+        if (pairs instanceof PastPairs past) {
+            // The pairs are counted first, and then returned. Their sizes are not known before.
+            var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
+            return keys
+                    + keys * past.latest().largestPairOnDisk() / ChosenBranch.KEY_BYTES
+                    + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
-        return keysToShow(pairs, query);
+        var keys = keysToShow(pairs, query);
+        return keys + bytesToRead(pairs, query, keys) / ChosenBranch.KEY_BYTES;
+    }
+
+    private static long bytesToRead(OrderedPairs pairs, RangeQuery query, long keys) {
+        if (query.projection() == Projection.COUNT) {
+            return 0;
+        }
+        if (sortsBytes(query)) {
+            return pairs.bytes(query.keys());
+        }
+        var loaded = keys * pairs.largestPairOnDisk();
+        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(query.keys()));
+    }
+
+    private static boolean sortsBytes(RangeQuery query) {
+        var sort = query.sort();
+        return !query.keys().isSingle()
+                && (sort.by() == SortBy.VALUE || (sort.by() == SortBy.KEY && !isInKeyOrder(sort)));
     }
 
     private static long keysToShow(OrderedPairs pairs, RangeQuery query) {
@@ -36,7 +61,7 @@ final class RangeExecution {
     }
 
     /// With a filter, many pairs may have to be read before enough are found.
-    private static boolean endsAtLimit(RangeQuery query) {
+    static boolean endsAtLimit(RangeQuery query) {
         return query.limit() > 0
                 && cutsBeforeSorting(query)
                 && query.filter().equals(RevisionFilter.NONE);

@@ -56,7 +56,8 @@ public record WriteCheck(
             case RangeQuery query -> {
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
                 // Only the caller's member computes a large result, unless a session remembers it.
-                yield readWeight == 1 && query.revision() <= 0
+                // But every member reads up to a limit, to find the size of the result.
+                yield readWeight == 1 && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
                         ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
                         : keys;
             }
