@@ -66,6 +66,13 @@ public final class Budgets implements AutoCloseable {
         return workers.run(claimant, this::pace, task);
     }
 
+    /// The same for a task that encodes a result. If a worker has just computed that result, it
+    /// goes on in the same turn. So results do not pile up between the steps, where no memory
+    /// budget counts them.
+    public <T> CompletableFuture<T> encode(Claimant claimant, Callable<T> task) {
+        return workers.finish(claimant, this::pace, task);
+    }
+
     private long pace(long costNanos) {
         var now = System.nanoTime();
         if (now - contendedUntil >= 0) {

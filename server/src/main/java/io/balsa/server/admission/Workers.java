@@ -35,6 +35,9 @@ public final class Workers implements AutoCloseable {
     /// For one task. Well below the timeout of the requests that wait meanwhile.
     private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(2);
 
+    /// The owner whose turn it is on the current thread.
+    private static final ScopedValue<Object> TURN = ScopedValue.newInstance();
+
     private final FairQueue queue;
 
     private final Pacer pacer = new Pacer(BURST_NANOS);
@@ -80,29 +83,41 @@ public final class Workers implements AutoCloseable {
                                 return;
                             }
                             threads.execute(() -> {
-                                var start = System.nanoTime();
-                                var allocatedBefore = allocatedBytes();
-                                try {
-                                    result.complete(task.call());
-                                } catch (Exception | Error failure) {
-                                    result.completeExceptionally(failure);
-                                }
-                                var elapsed = System.nanoTime() - start;
-                                var cost =
-                                        elapsed
-                                                + (allocatedBytes() - allocatedBefore)
-                                                        * COLLECTION_NANOS_PER_BYTE;
-                                var period =
-                                        Math.min(pace.applyAsLong(cost), elapsed + PAUSE_NANOS_MAX);
-                                permit.releaseAfter(
-                                        period == 0
-                                                ? 0
-                                                : pacer.charge(claimant.owner(), period, start)
-                                                        - elapsed,
-                                        timer);
+                                var pause =
+                                        takeTurn(claimant.owner(), pace, () -> call(task, result));
+                                permit.releaseAfter(pause, timer);
                             });
                         });
         return result;
+    }
+
+    /// Like [#run], but at once if the current thread is a worker in the claimant's turn.
+    <T> CompletableFuture<T> finish(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
+        if (!TURN.isBound() || !TURN.get().equals(claimant.owner())) {
+            return run(claimant, pace, task);
+        }
+        var result = new CompletableFuture<T>();
+        call(task, result);
+        return result;
+    }
+
+    /// Returns the nanoseconds for which the owner must pause afterwards.
+    private long takeTurn(Object owner, LongUnaryOperator pace, Runnable task) {
+        var start = System.nanoTime();
+        var allocatedBefore = allocatedBytes();
+        ScopedValue.where(TURN, owner).run(task);
+        var elapsed = System.nanoTime() - start;
+        var cost = elapsed + (allocatedBytes() - allocatedBefore) * COLLECTION_NANOS_PER_BYTE;
+        var period = Math.min(pace.applyAsLong(cost), elapsed + PAUSE_NANOS_MAX);
+        return period == 0 ? 0 : pacer.charge(owner, period, start) - elapsed;
+    }
+
+    private static <T> void call(Callable<T> task, CompletableFuture<T> result) {
+        try {
+            result.complete(task.call());
+        } catch (Exception | Error failure) {
+            result.completeExceptionally(failure);
+        }
     }
 
     private static long allocatedBytes() {

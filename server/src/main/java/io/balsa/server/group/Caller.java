@@ -23,6 +23,9 @@ public interface Caller {
     /// [RequestFailure] if the task was dropped.
     <T> CompletableFuture<T> compute(Callable<T> task);
 
+    /// The same for encoding a result. A worker that has just computed it does that at once.
+    <T> CompletableFuture<T> encode(Callable<T> task);
+
     /// The same for the check of a transaction, which every member will repeat on its apply thread.
     /// The caller pays for that, too.
     ///

@@ -134,6 +134,11 @@ public final class Call implements Caller {
     }
 
     @Override
+    public <T> CompletableFuture<T> encode(Callable<T> task) {
+        return pipeline.budgets().encode(claimant, task);
+    }
+
+    @Override
     public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
         return pipeline.budgets().rehearse(claimant, keys, task);
     }

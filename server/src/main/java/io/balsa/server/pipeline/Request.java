@@ -94,7 +94,7 @@ public record Request<T>(
                             if (isSmall.test(result)) {
                                 return call.encodeSmall(encoding);
                             }
-                            var encoded = call.compute(encoding);
+                            var encoded = call.encode(encoding);
                             return isChange
                                     ? encoded.exceptionallyCompose(failure ->
                                             failedFuture(RequestFailure.afterWrite(failure)))

@@ -25,6 +25,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A request whose head has arrived, and whose body may still be arriving.
@@ -194,10 +195,16 @@ final class PartialHttpRequest {
                         context.channel().remoteAddress(),
                         TlsPipeline.session(context.pipeline()),
                         lost,
-                        this::stayOpen);
+                        this::stayOpen,
+                        this::reserveResponse);
         var whole = body.nioBuffer();
         body = Unpooled.EMPTY_BUFFER;
         return new HttpRequest(method, target, headers, Map.of(), whole, connection);
+    }
+
+    private Optional<Runnable> reserveResponse(long bytes) {
+        var room = responses().reservation();
+        return room.add(bytes) ? Optional.of(room::release) : Optional.empty();
     }
 
     @Override

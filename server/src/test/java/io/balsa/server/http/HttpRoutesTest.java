@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -90,7 +91,12 @@ class HttpRoutesTest {
                 Map.of(),
                 ByteBuffer.allocate(0),
                 new HttpConnection(
-                        Runnable::run, null, null, new CompletableFuture<>(), _ -> true));
+                        Runnable::run,
+                        null,
+                        null,
+                        new CompletableFuture<>(),
+                        _ -> true,
+                        _ -> Optional.empty()));
     }
 
     private static HttpHandler saying(String text) {

@@ -34,19 +34,29 @@ class GatewayFailuresTest {
     /// The client would wait for ever otherwise.
     @Test
     void endsAStreamWithAnAnswerThatCannotBecomeJson() throws Exception {
+        assertThat(watch(new byte[] {-1}))
+                .contains("\"http_code\":500")
+                .contains("see the log of this member");
+    }
+
+    @Test
+    void aMessageThatWaitsToBecomeJsonCountsAsTheClientsMemory() throws Exception {
+        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("answer_heap_percent");
+    }
+
+    private String watch(byte[] message) throws Exception {
         var routes = new HttpRoutes();
-        var gateway = new Gateway(List.of(watchWithAnswer(new byte[] {-1})));
+        var gateway = new Gateway(List.of(watchWithAnswer(message)));
         routes.on(
                 HttpMethod.POST,
                 "/v3/{+path}",
                 request -> gateway.read(request).start(new Anonymous()));
-
-        var answer =
-                fixture.exchange(
-                        fixture.port(routes),
-                        "POST /v3/watch HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}");
-
-        assertThat(answer).contains("\"http_code\":500").contains("see the log of this member");
+        var limits =
+                ClientPortLimits.defaults()
+                        .withMemory(new ClientPortLimits.Memory(1 << 20, 1 << 20));
+        return fixture.exchange(
+                fixture.port(routes, limits),
+                "POST /v3/watch HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}");
     }
 
     /// A service that sends these bytes as its first message, and never ends the call.
@@ -83,6 +93,11 @@ class GatewayFailuresTest {
         @Override
         public <T> CompletableFuture<T> compute(Callable<T> task) {
             return failedFuture(new AssertionError("nothing here is expensive"));
+        }
+
+        @Override
+        public <T> CompletableFuture<T> encode(Callable<T> task) {
+            return compute(task);
         }
 
         @Override

@@ -37,7 +37,7 @@ record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     /// A response as JSON in UTF-8. A worker writes a large one, in the caller's turn.
     CompletableFuture<byte[]> json(A answer, Caller caller) {
         return size(answer) > SMALL_BYTES_MAX
-                ? caller.compute(() -> encoded(answer))
+                ? caller.encode(() -> encoded(answer))
                 : CompletableFuture.supplyAsync(() -> encoded(answer), Thread::startVirtualThread);
     }
 

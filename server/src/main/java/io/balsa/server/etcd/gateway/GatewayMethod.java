@@ -66,7 +66,7 @@ record GatewayMethod<Q, A>(
         InProcessCall.Client<A> client =
                 method.getType().serverSendsOneMessage()
                         ? new SingleResponse<>(answers, caller)
-                        : new ResponseStream<>(answers, caller);
+                        : new ResponseStream<>(answers, caller, http.connection());
         new InProcessCall<>(method, http.connection(), requests, client)
                 .start(definition.getServerCallHandler(), metadata(http));
         return client.response().toCompletableFuture();

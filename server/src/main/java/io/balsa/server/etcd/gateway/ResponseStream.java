@@ -7,6 +7,7 @@ import io.balsa.server.etcd.gateway.InProcessCall.Service;
 import io.balsa.server.group.Caller;
 import io.balsa.server.group.FailureCauses;
 import io.balsa.server.group.RequestFailure;
+import io.balsa.server.http.HttpConnection;
 import io.balsa.server.http.HttpResponse;
 import io.balsa.server.http.StreamedBody;
 import io.balsa.server.port.CallErrorInterceptor;
@@ -50,6 +51,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
 
     private final AnswerWriter<A> answers;
     private final Caller caller;
+    private final HttpConnection connection;
     private final AtomicLong pendingBytes = new AtomicLong();
     private volatile boolean isServiceWaiting;
     private volatile @Nullable Service service;
@@ -60,7 +62,8 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Used by these steps only.
     private boolean isOver;
 
-    ResponseStream(AnswerWriter<A> answers, Caller caller) {
+    ResponseStream(AnswerWriter<A> answers, Caller caller, HttpConnection connection) {
+        this.connection = connection;
         this.caller = caller;
         this.answers = answers;
     }
@@ -109,19 +112,33 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         }
     }
 
+    /// A message counts as the client's memory while it waits to become JSON.
     @Override
     public void onMessage(A message) {
         var bytes = answers.size(message);
         pendingBytes.addAndGet(bytes);
-        then(() -> {
-            response.complete(HttpResponse.streamed(200, "application/json", this));
-            if (!body.join().write(line(answers.json(message, caller).join()))) {
-                requireNonNull(service).cancel();
-                end(NO_MEMORY);
-            }
-            pendingBytes.addAndGet(-bytes);
-            onWritable();
-        });
+        var release = connection.reserve().apply(bytes).orElse(null);
+        if (release == null) {
+            then(this::endWithoutMemory);
+            return;
+        }
+        then(
+                () -> {
+                    response.complete(HttpResponse.streamed(200, "application/json", this));
+                    var line = line(answers.json(message, caller).join());
+                    release.run();
+                    if (!body.join().write(line)) {
+                        endWithoutMemory();
+                    }
+                    pendingBytes.addAndGet(-bytes);
+                    onWritable();
+                },
+                release);
+    }
+
+    private void endWithoutMemory() {
+        requireNonNull(service).cancel();
+        end(NO_MEMORY);
     }
 
     private static ByteBuffer line(byte[] answer) {
@@ -147,9 +164,17 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         body.join().end();
     }
 
+    private void then(Runnable step) {
+        then(step, () -> {});
+    }
+
     /// JSON is not created on the threads of the services.
-    private synchronized void then(Runnable step) {
-        last = last.thenRunAsync(() -> run(step), Thread::startVirtualThread);
+    ///
+    /// @param cleanup runs also if the step is skipped or fails
+    private synchronized void then(Runnable step, Runnable cleanup) {
+        last =
+                last.thenRunAsync(() -> run(step), Thread::startVirtualThread)
+                        .whenComplete((_, _) -> cleanup.run());
     }
 
     private void run(Runnable step) {
