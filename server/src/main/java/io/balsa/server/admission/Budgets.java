@@ -29,6 +29,7 @@ public final class Budgets implements AutoCloseable {
     private final CpuLoad load = new CpuLoad();
     private final Map<Work, FairQueue> queues = new EnumMap<>(Work.class);
     private final Workers workers;
+    private final ScheduledExecutorService timer;
 
     private volatile @Nullable Object lastOwner;
     private volatile long contendedUntil = System.nanoTime();
@@ -36,6 +37,7 @@ public final class Budgets implements AutoCloseable {
     /// @param timer runs short tasks
     /// @param timeoutNanos how long a request may wait for its turn
     public Budgets(ScheduledExecutorService timer, long timeoutNanos) {
+        this.timer = timer;
         this.workers = new Workers(timer, timeoutNanos);
         for (var work : Work.values()) {
             var limits =
@@ -57,6 +59,11 @@ public final class Budgets implements AutoCloseable {
             lastOwner = claimant.owner();
         }
         return requireNonNull(queues.get(work)).acquire(claimant, units);
+    }
+
+    /// Gives the units of a permit back to their owner, after a pause if that is positive.
+    public void release(FairQueue.Permit permit, long pauseNanos) {
+        permit.releaseAfter(pauseNanos, timer);
     }
 
     /// Runs an expensive task on one of the [Workers]. While the member has other clients, the

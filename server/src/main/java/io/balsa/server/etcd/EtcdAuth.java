@@ -5,6 +5,7 @@ import static io.balsa.server.etcd.ByteStrings.bytes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.Command.ChangeAuth;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvStore;
@@ -148,7 +149,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                                     request.getName(),
                                     request.getPassword());
                         })
-                .loggedAs(AuditEvent.change("log in as", request.getName()))
+                .loggedAs(AuditEvent.change("log in as", Bytes.of(request.getName())))
                 .map(token ->
                         AuthenticateResponse.newBuilder()
                                 .setToken(token.orElseThrow(FAILED::asException))

@@ -1,6 +1,7 @@
 package io.balsa.server.pipeline;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.admission.Pacer;
@@ -32,7 +33,14 @@ final class AuditLog {
     /// A longer description continues in further lines, so that lines that wait take little memory.
     private static final int LINE_CHARACTERS_MAX = 4_000;
 
+    /// What an owner's descriptions have beyond so many characters is paced to a million per
+    /// second.
+    private static final int FREE_CHARACTERS = 400;
+
+    private static final long CHARACTER_NANOS = 1_000;
+
     private final Pacer refusals = new Pacer(REFUSALS_AT_ONCE * REFUSAL_NANOS);
+    private final Pacer volume = new Pacer(SECONDS.toNanos(1));
     private final AtomicLong omitted = new AtomicLong();
 
     /// @param event null for the name of the call's endpoint
@@ -50,6 +58,14 @@ final class AuditLog {
         } else if (audit != Endpoint.Audit.NONE && LOG.isDebugEnabled()) {
             log(Level.DEBUG, call, describe(call, event), "allowed");
         }
+    }
+
+    /// For how many nanoseconds a request that has ended keeps its part of the caller's budget. So
+    /// a client with long descriptions is slowed down before the log must drop lines.
+    long pauseNanos(Call call, @Nullable AuditEvent event) {
+        return event != null && LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)
+                ? volume.charge(call.owner(), 0, System.nanoTime())
+                : 0;
     }
 
     private void recordFailure(Call call, @Nullable AuditEvent event, Throwable failure) {
@@ -105,7 +121,11 @@ final class AuditLog {
         return event == null ? call.endpoint().name() : event.description().get();
     }
 
-    private static void log(Level level, Call call, String what, String outcome) {
+    private void log(Level level, Call call, String what, String outcome) {
+        if (what.length() > FREE_CHARACTERS) {
+            var cost = (what.length() - FREE_CHARACTERS) * CHARACTER_NANOS;
+            var _ = volume.charge(call.owner(), cost, System.nanoTime());
+        }
         var user = call.principal() instanceof Principal.User(var name, _) ? name : "nobody";
         var address = call.address();
         var from =

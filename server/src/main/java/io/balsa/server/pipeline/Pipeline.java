@@ -170,7 +170,7 @@ public final class Pipeline {
         return turn.isDone() ? turn : turn.thenApplyAsync(permit -> permit, call.executor());
     }
 
-    private static <T> CompletableFuture<T> execute(
+    private <T> CompletableFuture<T> execute(
             Call call, Request<T> request, FairQueue.Permit permit) {
         CompletableFuture<T> result;
         try {
@@ -181,7 +181,9 @@ public final class Pipeline {
         } catch (Exception | Error failure) {
             result = failedFuture(failure);
         }
-        return result.whenComplete((_, _) -> permit.release());
+        var event = request.event();
+        return result.whenComplete(
+                (_, _) -> budgets.release(permit, audit.pauseNanos(call, event)));
     }
 
     /// A watch is authorized again before each of its responses.

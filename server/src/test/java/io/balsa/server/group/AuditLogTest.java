@@ -202,8 +202,9 @@ class AuditLogTest {
 
         assertThat(lines())
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "AddUser root: allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as root: allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as root: refused: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as \"root\": allowed"))
+                .anyMatch(
+                        line -> line.matches("nobody" + CLIENT + "log in as \"root\": refused: .*"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"a\": refused: .*"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"b\": refused: .*"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "watch \"c\": refused: .*"))
