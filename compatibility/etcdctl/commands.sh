@@ -62,7 +62,8 @@ leases() {
     say put --lease="$lease" l0 y
     say lease list
     say lease keep-alive --once "$lease"
-    say lease timetolive --keys "$lease" | sed -E 's/remaining\([0-9]+s\)/remaining/'
+    # etcd lists the keys of a lease in any order.
+    say lease timetolive --keys "$lease" | sed -E 's/remaining\([0-9]+s\)/remaining/; s/l1 l0/l0 l1/'
     say lease revoke "$lease"
     say lease revoke "$lease"
     say lease timetolive "$lease"

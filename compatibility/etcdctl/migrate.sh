@@ -83,8 +83,9 @@ restore_three() {
   await 'Balsa serves the snapshot' curl -sf -o "$folder/health" "http://$(client 1)/health"
 }
 
+# For a subshell, which it replaces: a signal for that must reach the command.
 migrate() {
-  "$balsa" migrate --from "$etcd_url" -e "$(client 1),$(client 2),$(client 3)" "$@" 9>&-
+  exec "$balsa" migrate --from "$etcd_url" -e "$(client 1),$(client 2),$(client 3)" "$@" 9>&-
 }
 
 begin
