@@ -107,6 +107,25 @@ class WorkLimitsTest {
                 .isGreaterThan(KEYS);
     }
 
+    @Test
+    void largeValuesCountEvenIfOnlyTheirKeysAreNeeded() {
+        var large = KeyRange.prefix(Bytes.of("large/"));
+        apply(
+                new Put(Bytes.of("large/1"), Bytes.of("v".repeat(500_000)), false),
+                WorkLimits.DEFAULT);
+        var compare = new Compare.OfNumber(large, Compare.Attribute.VERSION, Relation.GREATER, 0);
+        var keys = RangeQuery.of(large).projected(Projection.KEYS).limited(1);
+
+        for (var txn :
+                List.of(
+                        new Txn(Collections.nCopies(10, compare), List.of(PUT), List.of()),
+                        txn(keys, 10))) {
+            assertThat(apply(txn, new WorkLimits(1_000, 1 << 20)))
+                    .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
+            assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
+        }
+    }
+
     /// Mostly reads around a write.
     private static Operation txn(RandomCommands random) {
         var reads = Stream.generate(random::query).limit(6).map(Operation.class::cast).toList();

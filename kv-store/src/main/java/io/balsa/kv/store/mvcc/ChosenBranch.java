@@ -53,6 +53,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         var count = pairs.count(compare.keys());
         return 1
                 + count
+                + RangeExecution.bytesToLoad(pairs, compare.keys(), count) / KEY_BYTES
                 + switch (compare) {
                     case OfNumber _ -> 0;
                     case OfValue(var keys, _, var operand) ->
@@ -112,7 +113,9 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         @Override
         public boolean visit(KeyValue pair) {
             sawPairs = true;
-            allHold = budget.look(cost(compare, pair)) && holds(compare, pair);
+            allHold =
+                    budget.look(Math.max(cost(compare, pair), WorkBudget.cost(pair)))
+                            && holds(compare, pair);
             return allHold;
         }
     }

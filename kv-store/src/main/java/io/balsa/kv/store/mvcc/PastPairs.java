@@ -3,6 +3,7 @@ package io.balsa.kv.store.mvcc;
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.mvcc.OrderedPairs.Visitor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,9 @@ record PastPairs(LatestPairs latest, History.Moment history, long revision, Work
 
     /// The next pair that existed at the revision, or null at the end.
     private @Nullable KeyValue next(History.Moment.Cursor ended) {
-        for (var pair = ended.next(); pair != null && budget.look(1); pair = ended.next()) {
+        for (var pair = ended.next();
+                pair != null && budget.look(WorkBudget.cost(pair));
+                pair = ended.next()) {
             if (wasThere(pair)) {
                 return pair;
             }
@@ -92,7 +95,10 @@ record PastPairs(LatestPairs latest, History.Moment history, long revision, Work
             while (goesOn && next != null && next.key().compareTo(pair.key()) <= 0) {
                 showNext(next);
             }
-            goesOn = goesOn && budget.look(1) && (!wasThere(pair) || visitor.visit(pair));
+            goesOn =
+                    goesOn
+                            && budget.look(WorkBudget.cost(pair))
+                            && (!wasThere(pair) || visitor.visit(pair));
             return goesOn;
         }
 

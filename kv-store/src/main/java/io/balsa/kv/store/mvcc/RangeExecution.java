@@ -1,5 +1,6 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.RangeQuery;
@@ -42,8 +43,13 @@ final class RangeExecution {
         if (sortsBytes(query)) {
             return pairs.bytes(query.keys());
         }
+        return bytesToLoad(pairs, query.keys(), keys);
+    }
+
+    /// The most bytes that this member loads from disk to visit so many keys of a range.
+    static long bytesToLoad(OrderedPairs pairs, KeyRange range, long keys) {
         var loaded = keys * pairs.largestPairOnDisk();
-        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(query.keys()));
+        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(range));
     }
 
     private static boolean sortsBytes(RangeQuery query) {
@@ -80,17 +86,18 @@ final class RangeExecution {
             return;
         }
         var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
-        budget.answer(most, endsAtLimit(query) ? bytes(pairs, query) : pairs.bytes(query.keys()));
+        budget.answer(
+                most, endsAtLimit(query) ? bytes(pairs, query, budget) : pairs.bytes(query.keys()));
     }
 
-    /// The bytes of the first pairs, up to the limit.
-    private static long bytes(OrderedPairs pairs, RangeQuery query) {
+    /// The bytes of the first pairs, up to the limit. Their keys are paid for already.
+    private static long bytes(OrderedPairs pairs, RangeQuery query, WorkBudget budget) {
         var found = new long[2];
         pairs.scan(
                 query.keys(),
                 pair -> {
                     found[0] += bytes(query, pair);
-                    return ++found[1] < query.limit();
+                    return budget.look(WorkBudget.cost(pair) - 1) && ++found[1] < query.limit();
                 });
         return found[0];
     }

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.WorkLimits;
 
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// How much of its [WorkLimits] a request has left.
 final class WorkBudget {
+    /// Loading so many bytes takes about as long as looking at another key on disk.
+    private static final int LOADED_BYTES = 1_024;
+
     /// The cost of a pair in an answer, in addition to its bytes.
     private static final long PAIR_BYTES = 64;
 
@@ -55,5 +59,11 @@ final class WorkBudget {
             return Problem.TOO_MANY_KEYS;
         }
         return answerBytes < 0 ? Problem.ANSWER_TOO_LARGE : null;
+    }
+
+    /// The cost of visiting a pair, in keys. A store on disk loads its value, needed or not, and
+    /// all members must count the same.
+    static long cost(KeyValue pair) {
+        return 1 + pair.bytes() / LOADED_BYTES;
     }
 }
