@@ -65,10 +65,7 @@ record UserRows(AuthState state) {
         }
     }
 
-    /// Reads what these rows say.
-    ///
-    /// All members that are restored from the same file must sign tokens with the same secret. So
-    /// it is made of the hashes of the passwords, which nobody else knows.
+    /// Reads what these rows say. They have no key for tokens: the restored cluster makes its own.
     static AuthState read(BoltReader database) throws IOException {
         var settings = new long[] {0, AuthState.EMPTY.revision()};
         database.forEach(
