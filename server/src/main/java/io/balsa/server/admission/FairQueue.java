@@ -126,7 +126,8 @@ public final class FairQueue {
     private static RequestFailure overloaded() {
         return RequestFailure.dropped(
                 FailureCategory.OVERLOADED,
-                "too many requests of this client are waiting at this member: send fewer at a time, and retry");
+                "too many requests of this client are waiting at this member: send fewer at a"
+                        + " time, and retry");
     }
 
     /// The number of owners with requests that wait or are in progress.

@@ -198,7 +198,8 @@ public final class ConfigReader {
             } else if (!host.isEmpty()) {
                 settings.complain(
                         key,
-                        "%s has host names without a port, such as etcd.example.com or *.example.com, or *, not \"%s\""
+                        ("%s has host names without a port, such as etcd.example.com or"
+                                        + " *.example.com, or *, not \"%s\"")
                                 .formatted(key, host));
             }
         }

@@ -45,7 +45,8 @@ public record AllowedHosts(
             return handler.handle(request);
         }
         var message =
-                "this member does not know the host name %s, which could be a DNS rebinding attack: add it to http.allowed_hosts, or use TLS"
+                ("this member does not know the host name %s, which could be a DNS rebinding"
+                                + " attack: add it to http.allowed_hosts, or use TLS")
                         .formatted(host);
         return completedStage(HttpResponse.error(421, message));
     }

@@ -41,7 +41,8 @@ final class LeaseQuota {
         if (granted != null && !granted.hasRoom()) {
             throw RequestFailure.refused(
                     FailureCategory.OVERLOADED,
-                    "too many leases: a user may have %d from one member, an eighth of limits.leases_max"
+                    ("too many leases: a user may have %d from one member, an eighth of"
+                                    + " limits.leases_max")
                             .formatted(userLeasesMax));
         }
     }

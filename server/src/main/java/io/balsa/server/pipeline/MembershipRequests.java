@@ -38,7 +38,8 @@ public record MembershipRequests(
                         call -> {
                             if (isJoining) {
                                 throw exists(
-                                        "this member joins a cluster that exists (cluster.join): add it there instead");
+                                        "this member joins a cluster that exists (cluster.join):"
+                                                + " add it there instead");
                             }
                             return group.state().lastEntry().index() == 0
                                     ? hasListened.thenCompose(_ -> foundUnlessKnown(call, voters))
@@ -55,7 +56,8 @@ public record MembershipRequests(
         return group.wasContacted()
                 ? failedFuture(
                         exists(
-                                "members of a cluster that exists have contacted this one: it cannot found another"))
+                                "members of a cluster that exists have contacted this one: it"
+                                        + " cannot found another"))
                 : group.found(voters);
     }
 

@@ -111,11 +111,8 @@ public final class StartupSequence {
         metrics.bindSnapshots(disks.snapshots()::chain);
         LargeStoreVersion.start(new GroupVersion(store, transport::applicationVersion), clock);
         maintain(store, disks.cluster(), metrics, clock);
-        var requests =
-                new StoreRequests(
-                        store,
-                        new RequestValidation(config.limits().requests()),
-                        metrics.storeListener());
+        var validation = new RequestValidation(config.limits().requests());
+        var requests = new StoreRequests(store, validation, metrics.storeListener());
         var peerAddress = config.node().listen().withPort(transport.port());
         var peerPort = new PeerPort(disks.cluster(), reached(peerAddress), transport);
         var services =

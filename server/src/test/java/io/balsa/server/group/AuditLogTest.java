@@ -128,7 +128,8 @@ class AuditLogTest {
                         line.matches(
                                 "nobody"
                                         + CLIENT
-                                        + "transaction \\{delete \"victim\", .* and 92 more.*: allowed"))
+                                        + "transaction \\{delete \"victim\", .*"
+                                        + " and 92 more.*: allowed"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "download a backup: allowed"))
                 .anyMatch(line ->
                         line.matches(

@@ -33,12 +33,13 @@ class EveryEndpointTest {
     private static final Set<String> PUBLIC =
             names(
                     """
-                    balsa.v1.AdminService/Status, balsa.v1.AdminService/Watch, grpc.health.v1.Health/Check,
-                    grpc.health.v1.Health/Watch, grpc.reflection.v1.ServerReflection/ServerReflectionInfo,
-                    GET /health, GET /healthz, GET /ready, GET /livez, GET /livez/{check}, GET /readyz,
+                    balsa.v1.AdminService/Status, balsa.v1.AdminService/Watch,
+                    grpc.health.v1.Health/Check, grpc.health.v1.Health/Watch,
+                    grpc.reflection.v1.ServerReflection/ServerReflectionInfo, GET /health,
+                    GET /healthz, GET /ready, GET /livez, GET /livez/{check}, GET /readyz,
                     GET /readyz/{check}, GET /status, GET /state, GET /version, GET /metrics,
-                    GET /metrics/recent, GET /metrics/snapshot, GET /openapi.json, GET /, GET /console,
-                    GET /console/{+file}
+                    GET /metrics/recent, GET /metrics/snapshot, GET /openapi.json, GET /,
+                    GET /console, GET /console/{+file}
                     """);
 
     private static final Set<String> BEFORE_LOGIN =
@@ -49,9 +50,10 @@ class EveryEndpointTest {
                     """
                     etcdserverpb.Lease/LeaseGrant, etcdserverpb.Lease/LeaseRevoke,
                     etcdserverpb.Lease/LeaseKeepAlive, etcdserverpb.Lease/LeaseTimeToLive,
-                    balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Revoke, balsa.v1.LeaseService/Renew,
-                    balsa.v1.LeaseService/Status, etcdserverpb.Cluster/MemberList,
-                    etcdserverpb.Maintenance/Status, etcdserverpb.Maintenance/Alarm, POST /storage/times
+                    balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Revoke,
+                    balsa.v1.LeaseService/Renew, balsa.v1.LeaseService/Status,
+                    etcdserverpb.Cluster/MemberList, etcdserverpb.Maintenance/Status,
+                    etcdserverpb.Maintenance/Alarm, POST /storage/times
                     """);
 
     private static final Set<String> FOR_KEYS =
@@ -61,10 +63,11 @@ class EveryEndpointTest {
                     etcdserverpb.KV/DeleteRange, etcdserverpb.KV/Txn, etcdserverpb.Watch/Watch,
                     v3lockpb.Lock/Lock, v3lockpb.Lock/Unlock, v3electionpb.Election/Campaign,
                     v3electionpb.Election/Proclaim, v3electionpb.Election/Resign,
-                    v3electionpb.Election/Leader, v3electionpb.Election/Observe, balsa.v1.KVService/Execute,
-                    POST /v3/{+path}, POST /v3beta/{+path}, GET /kv/{key}, POST /kv/{key}, DELETE /kv/{key},
-                    POST /kv/write, POST /kv/read, POST /write, POST /read, POST /consistent_read,
-                    POST /linearizable_read, POST /follower_read, POST /storage/search, POST /storage/sizes
+                    v3electionpb.Election/Leader, v3electionpb.Election/Observe,
+                    balsa.v1.KVService/Execute, POST /v3/{+path}, POST /v3beta/{+path},
+                    GET /kv/{key}, POST /kv/{key}, DELETE /kv/{key}, POST /kv/write, POST /kv/read,
+                    POST /write, POST /read, POST /consistent_read, POST /linearizable_read,
+                    POST /follower_read, POST /storage/search, POST /storage/sizes
                     """);
 
     /// When `root` calls these, the other calls would see another cluster. So they come last, one

@@ -52,9 +52,11 @@ final class Probe implements AutoCloseable {
                     etcdserverpb.KV/RangeStream  {"key":"BASE64","serializable":true}
                     etcdserverpb.KV/Put  {"key":"BASE64"}
                     etcdserverpb.KV/DeleteRange  {"key":"BASE64"}
-                    etcdserverpb.KV/Txn  {"failure":[{"requestTxn":{"success":[{"requestPut":{"key":"BASE64"}}]}}]}
+                    etcdserverpb.KV/Txn  \
+                    {"failure":[{"requestTxn":{"success":[{"requestPut":{"key":"BASE64"}}]}}]}
                     etcdserverpb.Watch/Watch  {"createRequest":{"key":"BASE64"}}
-                    etcdserverpb.Cluster/MemberAdd  {"peerURLs":["http://127.0.0.1:0"],"isLearner":true}
+                    etcdserverpb.Cluster/MemberAdd  \
+                    {"peerURLs":["http://127.0.0.1:0"],"isLearner":true}
                     etcdserverpb.Auth/UserAdd  {"name":"eve"}
                     etcdserverpb.Auth/UserGet  {"name":"root"}
                     etcdserverpb.Auth/RoleGet  {"role":"root"}
@@ -65,7 +67,8 @@ final class Probe implements AutoCloseable {
                     v3electionpb.Election/Resign  {"leader":{"key":"BASE64","rev":"1"}}
                     v3electionpb.Election/Leader  {"name":"BASE64"}
                     v3electionpb.Election/Observe  {"name":"BASE64"}
-                    balsa.v1.KVService/Execute  {"history":{"key":"BASE64","consistency":"CONSISTENCY_LOCAL"}}
+                    balsa.v1.KVService/Execute  \
+                    {"history":{"key":"BASE64","consistency":"CONSISTENCY_LOCAL"}}
                     balsa.v1.AdminService/Transfer  {"to":"99"}
                     grpc.reflection.v1.ServerReflection/ServerReflectionInfo  {"listServices":""}
                     POST /v3/{+path}  {"key":"BASE64","serializable":true}

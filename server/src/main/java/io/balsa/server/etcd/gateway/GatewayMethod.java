@@ -32,7 +32,8 @@ record GatewayMethod<Q, A>(
 
     private static final Status TOO_MANY_STREAMS =
             Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: too many streams and clients that wait for locks (limits.request_heap_percent): use another member");
+                    "balsa: too many streams and clients that wait for locks"
+                            + " (limits.request_heap_percent): use another member");
 
     private static final String AUTHORIZATION = "authorization";
 
