@@ -368,14 +368,17 @@ outlive_idle_connections() {
   await 'its start has said what it can take' is_logged 1 'this process may open only'
   (
     exec 9>&-
+    trap '' PIPE # The member closes connections to make room.
     for ((number = 0; number < idle_connections; number++)); do
       { exec {connection}<>"/dev/tcp/$host/${client_ports[1]}"; } 2>/dev/null || true
       printf 'GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n' >&"$connection" 2>/dev/null || true
     done
+    touch "$folder/connected"
     exec sleep "$deadline_seconds"
   ) &
   local stranger=$!
-  await 'one more is refused' is_refused
+  await 'all of them have connected' test -e "$folder/connected"
+  await 'one more is served all the same' write_through 1 meanwhile
   sleep 1
   if is_running 1; then
     ok 'the member still runs'
@@ -385,11 +388,6 @@ outlive_idle_connections() {
   kill "$stranger"
   wait "$stranger" 2>/dev/null || true
   await 'once they have left, a write is taken' write_through 1 after
-}
-
-is_refused() {
-  ask 1 /kv/key --max-time 2
-  [ "$status" = 503 ] || [ "$status" = none ]
 }
 
 begin
