@@ -17,39 +17,39 @@
   </licenses>
 
   <modules>
-    <module>raft-core</module>
-    <module>raft-log</module>
-    <module>raft-log-rocksdb</module>
-    <module>raft-node</module>
-    <module>raft-testkit</module>
-    <module>verification</module>
-    <module>tls</module>
-    <module>raft-transport</module>
-    <module>raft-grpc</module>
-    <module>raft-http</module>
-    <module>raft-tcp</module>
-    <module>raft-micrometer</module>
-    <module>raft-member</module>
-    <module>kv-store</module>
-    <module>wire</module>
-    <module>server</module>
-    <module>server-testkit</module>
+    <module>raft/core</module>
+    <module>raft/log</module>
+    <module>raft/log-rocksdb</module>
+    <module>raft/node</module>
+    <module>raft/testkit</module>
+    <module>tests/simulation</module>
+    <module>raft/tls</module>
+    <module>raft/transport</module>
+    <module>raft/transport-grpc</module>
+    <module>raft/transport-http</module>
+    <module>raft/tcp</module>
+    <module>raft/micrometer</module>
+    <module>raft/member</module>
+    <module>server/store</module>
+    <module>server/api</module>
+    <module>server/app</module>
+    <module>server/testkit</module>
     <module>client</module>
-    <module>embedded</module>
-    <module>bom</module>
+    <module>server/embedded</module>
+    <module>integrations/bom</module>
     <module>integrations/junit</module>
     <module>integrations/micrometer</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring</module>
     <module>integrations/spring-boot</module>
     <module>integrations/vertx</module>
-    <module>cli</module>
+    <module>server/cli</module>
     <module>deploy/packages</module>
-    <module>scenarios</module>
+    <module>tests/scenarios</module>
     <module>examples/replicated-counter</module>
     <module>examples/matching-engine</module>
     <module>benchmarks</module>
-    <module>architecture</module>
+    <module>tests/architecture</module>
   </modules>
 
   <properties>
@@ -663,7 +663,7 @@
         </property>
       </activation>
       <modules>
-        <module>checks</module>
+        <module>tests/static-analysis</module>
       </modules>
       <build>
         <plugins>

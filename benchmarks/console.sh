@@ -25,7 +25,7 @@ finish() {
 trap finish EXIT
 
 # The browser of the tests.
-tests=$tree/server/src/test/java/io/balsa/server/http/console
+tests=$tree/server/app/src/test/java/io/balsa/server/http/console
 "$jdk/bin/javac" -proc:none -nowarn -d "$data/classes" -classpath "$libraries" \
   "$tests"/{Chromium,BrowserPage,ConsoleMeasurement}.java
 

@@ -1,7 +1,7 @@
 # A member as an image: a Java run-time of the modules that it needs, its jars, no shell tools of its
 # own, and no root. Build it from the root of the repository, after the jars:
 #
-#     mvn package -DskipTests -pl cli -am
+#     mvn package -DskipTests -pl server/cli -am
 #     podman build --format docker -f deploy/Dockerfile -t balsa:local .
 #
 # Where nothing can be pulled, deploy/base-image.sh makes both images that this starts from:
@@ -16,8 +16,8 @@ ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk
 ARG BASE_IMAGE=docker.io/library/debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS build
-# Where Maven put the jars; cli/target/unchecked after a build with -DskipChecks.
-ARG JARS=cli/target
+# Where Maven put the jars; server/cli/target/unchecked after a build with -DskipChecks.
+ARG JARS=server/cli/target
 COPY deploy/launcher/jlink.options deploy/launcher/train /tmp/
 # A container is there for the member alone, so its heap may have most of the memory.
 RUN "$JAVA_HOME/bin/jlink" @/tmp/jlink.options --add-options=-XX:MaxRAMPercentage=70 \

@@ -32,7 +32,7 @@ for tool in ip nft mvn; do
   }
 done
 
-exec mvn -B -ntp -q test -pl scenarios -am -Dtest=ChaosTest \
+exec mvn -B -ntp -q test -pl tests/scenarios -am -Dtest=ChaosTest \
   -Dsurefire.failIfNoSpecifiedTests=false -DskipChecks \
   -Dmaven.test.redirectTestOutputToFile=false -Dtest.timeout="$((seconds / 60 + 30)) m" \
   -Dchaos.seconds="$seconds" -Dchaos.seed="$seed" -Dchaos.members="$members" -Dchaos.storage="$storage"

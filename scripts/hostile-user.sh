@@ -26,7 +26,7 @@ done
 # A phase needs 2,000 puts for its p99, and the whole run must end before its first tokens expire.
 ((seconds >= 10 && seconds <= 60)) || usage "seconds must be from 10 to 60"
 
-exec mvn -B -ntp -q test -pl scenarios -am -Dtest='HostileUserTest#*KeepsItsLatency*' \
+exec mvn -B -ntp -q test -pl tests/scenarios -am -Dtest='HostileUserTest#*KeepsItsLatency*' \
   -Dsurefire.failIfNoSpecifiedTests=false -DskipChecks \
   -Dmaven.test.redirectTestOutputToFile=false -Dtest.timeout="15 m" \
   -Dhostile.seconds="$seconds" -Dhostile.attacks="$attacks"

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /// GraalVM must be told what a program finds by name. After a change of the contracts,
@@ -35,7 +36,7 @@ class ReachabilityMetadataTest {
     private static Path metadataOf(String module) {
         return Path.of(
                 "..",
-                module,
+                Map.of("wire", "server/api", "tls", "raft/tls").getOrDefault(module, module),
                 "src/main/resources/META-INF/native-image/io.balsa",
                 "balsa-" + module,
                 "reflect-config.json");

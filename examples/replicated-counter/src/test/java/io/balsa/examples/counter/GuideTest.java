@@ -35,7 +35,7 @@ class GuideTest {
     @Test
     void showsADependencyThatThereIs() throws Exception {
         var pom = element(blocks(XML).getFirst());
-        var parent = element(Files.readString(Path.of("../../raft-member/pom.xml")));
+        var parent = element(Files.readString(Path.of("../../raft/member/pom.xml")));
 
         assertThat(text(pom, "dependency", "artifactId")).isEqualTo("balsa-raft-member");
         assertThat(text(pom, "dependency", "groupId")).isEqualTo(text(parent, "parent", "groupId"));

@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.balsa</groupId>
+    <artifactId>balsa</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>balsa-raft-log</artifactId>
+  <description>The log, the ballot and their files on a Disk.</description>
+
+  <properties>
+    <test.classes>concurrent</test.classes>
+    <!-- Thousands of damaged files are read: optimized code takes half the time. -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,200 @@
+package io.balsa.architecture;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A module on the map.
+///
+/// @param folder the folder of the module
+/// @param packages the package that it owns, with all below it
+/// @param uses folders of the modules that it may depend on
+/// @param libraries packages from outside that it may depend on, or [#ANY]
+record MavenModule(String folder, String packages, List<String> uses, List<String> libraries) {
+    static final List<String> ANY = List.of("..");
+    private static final List<String> LANGUAGE = List.of("java..", "org.jspecify.annotations");
+
+    /// All modules that others are built on. Modules that only measure or test may use anything.
+    static final List<MavenModule> MAP =
+            List.of(
+                    module("raft/core", "io.balsa.raft.core..", List.of(), LANGUAGE),
+                    module("raft/log", "io.balsa.raft.log..", List.of("raft/core"), LANGUAGE),
+                    module(
+                            "raft/log-rocksdb",
+                            "io.balsa.raft.rocksdb..",
+                            List.of("raft/core", "raft/log"),
+                            with("org.rocksdb")),
+                    module(
+                            "raft/node",
+                            "io.balsa.raft.node..",
+                            List.of("raft/core", "raft/log"),
+                            with("org.slf4j..")),
+                    module(
+                            "raft/tls",
+                            "io.balsa.tls..",
+                            List.of(),
+                            with(
+                                    "org.slf4j..",
+                                    "javax.net.ssl",
+                                    "javax.security.auth.x500",
+                                    "io.netty..")),
+                    module(
+                            "raft/transport",
+                            "io.balsa.raft.transport..",
+                            List.of("raft/core", "raft/log", "raft/node", "raft/tls"),
+                            with(
+                                    "org.slf4j..",
+                                    "javax.crypto..",
+                                    "javax.net.ssl..",
+                                    "io.netty..",
+                                    "com.google..")),
+                    module(
+                            "raft/transport-grpc",
+                            "io.balsa.raft.grpc..",
+                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
+                            with("io.grpc..", "io.netty..", "com.google..")),
+                    module(
+                            "raft/transport-http",
+                            "io.balsa.raft.http..",
+                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
+                            with("io.netty..")),
+                    module(
+                            "raft/tcp",
+                            "io.balsa.raft.tcp..",
+                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
+                            with("io.netty..")),
+                    module(
+                            "raft/micrometer",
+                            "io.balsa.raft.micrometer..",
+                            List.of("raft/core", "raft/node"),
+                            with("io.micrometer.core..")),
+                    module(
+                            "raft/member",
+                            "io.balsa.raft.member..",
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/tcp"),
+                            with("org.slf4j..")),
+                    module(
+                            "raft/testkit",
+                            "io.balsa.raft.testkit..",
+                            List.of("raft/core", "raft/log", "raft/node"),
+                            with(
+                                    "org.slf4j..",
+                                    "org.junit.jupiter..",
+                                    "org.assertj..",
+                                    "io.netty.pkitesting..")),
+                    module(
+                            "server/store",
+                            "io.balsa.kv.store..",
+                            List.of("raft/core", "raft/log", "raft/node"),
+                            with("org.slf4j..", "org.rocksdb")),
+                    module("server/api", "io.balsa.wire..", List.of(), ANY),
+                    module(
+                            "server/app",
+                            "io.balsa.server..",
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/log-rocksdb",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/transport-grpc",
+                                    "raft/transport-http",
+                                    "raft/tcp",
+                                    "raft/micrometer",
+                                    "raft/tls",
+                                    "server/store",
+                                    "server/api"),
+                            ANY),
+                    module(
+                            "server/testkit",
+                            "io.balsa.testkit..",
+                            List.of("raft/core", "raft/node", "raft/testkit", "server/app"),
+                            with("org.junit.jupiter..")),
+                    module(
+                            "client",
+                            "io.balsa.client..",
+                            List.of("raft/tls", "server/api"),
+                            with("io.grpc..", "io.netty..", "com.google.protobuf..")),
+                    module(
+                            "server/embedded",
+                            "io.balsa.embedded..",
+                            List.of("client", "server/app"),
+                            with("io.grpc..")),
+                    module(
+                            "integrations/junit",
+                            "io.balsa.junit..",
+                            List.of("client", "server/app", "raft/core", "raft/node", "raft/testkit"),
+                            with("org.junit.jupiter..")),
+                    module(
+                            "integrations/micrometer",
+                            "io.balsa.micrometer..",
+                            List.of("client"),
+                            with("io.micrometer.core..")),
+                    module(
+                            "integrations/shedlock",
+                            "io.balsa.shedlock..",
+                            List.of("client"),
+                            with("com.google.protobuf..", "net.javacrumbs.shedlock..")),
+                    module(
+                            "integrations/spring",
+                            "io.balsa.spring..",
+                            List.of("client"),
+                            with("org.springframework.integration..")),
+                    module(
+                            "integrations/spring-boot",
+                            "io.balsa.springboot..",
+                            List.of("client", "integrations/spring", "raft/tls"),
+                            with("org.slf4j..", "org.springframework..")),
+                    module(
+                            "integrations/vertx",
+                            "io.balsa.vertx..",
+                            List.of("client"),
+                            with("org.slf4j..", "com.google.protobuf..", "io.vertx.core..")),
+                    module(
+                            "server/cli",
+                            "io.balsa.cli..",
+                            List.of(
+                                    "server/app",
+                                    "client",
+                                    "raft/tls",
+                                    "server/api",
+                                    "server/store",
+                                    "raft/core",
+                                    "raft/log"),
+                            ANY));
+
+    private static MavenModule module(
+            String folder, String packages, List<String> uses, List<String> libraries) {
+        return new MavenModule(folder, packages, uses, libraries);
+    }
+
+    private static List<String> with(String... libraries) {
+        return Stream.concat(LANGUAGE.stream(), Stream.of(libraries)).toList();
+    }
+
+    /// The packages that classes of this module may name.
+    String[] allowed() {
+        var modules =
+                MAP.stream()
+                        .filter(other -> other.equals(this) || uses.contains(other.folder))
+                        .map(MavenModule::packages);
+        return Stream.concat(modules, libraries.stream()).toArray(String[]::new);
+    }
+
+    /// The packages of this repository that classes of this module may not name.
+    String[] forbidden() {
+        return MAP.stream()
+                .filter(other -> !other.equals(this) && !uses.contains(other.folder))
+                .map(MavenModule::packages)
+                .toArray(String[]::new);
+    }
+
+    @Override
+    public String toString() {
+        return folder;
+    }
+}

@@ -1,0 +1,85 @@
+package io.balsa.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.library.dependencies.SliceRule;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+import java.util.List;
+
+/// Dependencies follow the arrows of ARCHITECTURE.md.
+class ModuleDependenciesTest {
+    static final List<MavenModule> MAP = MavenModule.MAP;
+
+    /// These stand on top: nothing depends on them, and they may use anything.
+    private static final List<String> ON_TOP =
+            List.of(
+                    "tests/simulation",
+                    "tests/scenarios",
+                    "benchmarks",
+                    "tests/architecture",
+                    "tests/static-analysis",
+                    "examples/replicated-counter",
+                    "examples/matching-engine",
+                    "integrations/bom",
+                    "deploy/packages");
+
+    @ParameterizedTest
+    @FieldSource("MAP")
+    void usesOnlyWhatTheArrowsAllow(MavenModule module) {
+        if (module.libraries().equals(MavenModule.ANY)) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(module.packages())
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(module.forbidden())
+                    .allowEmptyShould(true)
+                    .check(Classes.BALSA);
+        } else {
+            classes()
+                    .that()
+                    .resideInAPackage(module.packages())
+                    .should()
+                    .onlyDependOnClassesThat()
+                    .resideInAnyPackage(module.allowed())
+                    .allowEmptyShould(true)
+                    .check(Classes.BALSA);
+        }
+    }
+
+    /// The rooms below a package may use its vocabulary, and it may open them. Otherwise arrows
+    /// lead one way.
+    @Test
+    void noPackagesDependOnEachOtherInACircle() {
+        SliceRule rule = slices().matching("io.balsa.(**)").should().beFreeOfCycles();
+        for (var outer : packagesWithRooms()) {
+            rule = rule.ignoreDependency(resideInAPackage(outer + ".."), resideInAPackage(outer));
+        }
+        rule.check(Classes.BALSA);
+    }
+
+    private static List<String> packagesWithRooms() {
+        var packages = Classes.packages();
+        return packages.stream()
+                .filter(outer -> packages.stream().anyMatch(room -> room.startsWith(outer + ".")))
+                .toList();
+    }
+
+    @Test
+    void everyModuleHasAPlaceOnTheMap() {
+        var onTheMap = MAP.stream().map(MavenModule::folder).toList();
+
+        assertThat(SourceTree.modules())
+                .filteredOn(module -> !ON_TOP.contains(module) && !onTheMap.contains(module))
+                .isEmpty();
+    }
+}

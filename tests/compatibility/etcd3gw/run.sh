@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# Runs the live tests of etcd3gw, a Python client of etcd's JSON gateway, against three members: once through each of
+# them, and once more while another member is killed.
+#
+#   tests/compatibility/etcd3gw/run.sh
+#
+# Fetches etcd3gw with pip. scripts/cluster.sh lists the variables that it reads. With ETCD_PORT, the tests run once
+# against a server that is there already, such as etcd.
+set -euo pipefail
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+
+version=2.7.0
+# The tests take 40 seconds. They write on a thread of their own, and if that ends because a write is refused, they wait
+# for its events for ever, with etcd too. The log then shows where each thread waits.
+tests_seconds_max=300
+
+fetch_client() {
+  python3 -m venv "$folder/python"
+  "$folder/python/bin/pip" --quiet --disable-pip-version-check install "etcd3gw==$version" oslotest
+}
+
+# Runs the tests against a port of this machine: run_tests PORT WHAT
+run_tests() {
+  local log=$folder/tests-$1.txt result
+  if TOOZ_TEST_HTTP_URL=http://$host:$1 TOOZ_TEST_ETCD_PORT=$1 \
+    "$folder/python/bin/python" -c "
+import faulthandler, unittest
+faulthandler.dump_traceback_later($tests_seconds_max, exit=True)
+unittest.main('etcd3gw.tests.test_etcd3gw', verbosity=2)" >"$log" 2>&1; then
+    result=ok
+  else
+    result=wrong
+    grep -aE '^((ERROR|FAIL|[A-Za-z0-9.]*(Error|Exception)):|Timeout )' "$log" | cut -c1-200 || true
+  fi
+  "$result" "$2: $(grep -a '^Ran ' "$log" || echo 'did not end'), $(grep -ac ' skipped ' "$log" || true) skipped"
+}
+
+if [ -n "${ETCD_PORT-}" ]; then
+  begin_checks
+  fetch_client
+  run_tests "$ETCD_PORT" "port $ETCD_PORT"
+  exit
+fi
+
+begin
+step "Fetch etcd3gw $version"
+fetch_client
+start_three
+for id in 1 2 3; do
+  step "Run the tests through member $id"
+  run_tests "${client_ports[$id]}" "member $id"
+done
+
+step 'Run them while a follower is killed'
+kill_a_follower_soon
+run_tests "${client_ports[$leader]}" "member $leader, without member $killed"
+await_kill
+start_one "$killed"
+await 'all members follow one leader again' agree_on_a_leader

@@ -1,0 +1,192 @@
+#!/usr/bin/env bash
+# Runs every command of etcdctl against three members, and the same ones against etcd, where what they print must be the
+# same: also the checksum of all changes, `etcdctl endpoint hashkv`.
+#
+#   tests/compatibility/etcdctl/commands.sh
+#
+# Needs etcd and etcdctl (Debian: apt install etcd-server etcd-client), or ETCD, the program to compare with. Takes some
+# two minutes, because `etcdctl check perf` writes for one. Left out are commands for users, roles and members, and
+# `migrate` and `completion`, which ask no server.
+set -muo pipefail # With job control, processes in the background heed SIGINT.
+
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+export ETCDCTL_API=3
+
+ctl() { etcdctl --endpoints "$url" "$@"; }
+# Prints a command and its answer, without what differs between clusters.
+say() {
+  printf '== %s\n' "$*"
+  ctl "$@" 2>&1 | sed -E -e 's/"(cluster_id|member_id|raft_term)":[0-9]+,?//g' -e "s/$url/SERVER/g" \
+    -e 's/^\{"level":"warn".*"error":/{"error":/'
+  printf 'exit code %s\n' "${PIPESTATUS[0]}"
+}
+typed() { printf "$1" | say "${@:2}"; }
+# Waits until a file has a text.
+until_in() { local _; for _ in $(seq 300); do grep -q -- "$2" "$1" 2>/dev/null && return; sleep 0.1; done; echo "no $2 in $1"; }
+
+keys() {
+  say put a 1
+  say put a 2 --prev-kv
+  say put b 'with blanks'
+  say put c 3
+  say put c --ignore-value
+  say get a
+  say get --prefix '' -w json
+  say get a z --keys-only --sort-by MODIFY --order DESCEND
+  say get a --rev 2 --print-value-only
+  say get --from-key b --limit 1
+  say get --prefix '' --limit 2 -w fields | sed -E '/"(ClusterID|MemberID|RaftTerm)"/d'
+  typed 'value("a") = "2"\n\nput a 3\nput d 4\nget b\n\nget a\n\n' txn
+  typed 'mod("a") = "1"\n\nput a 4\n\ndel d\n\n' txn
+  typed 'value("a") = "3"\n\nput f 5\ndel b\nput e 5\n\n\n' txn
+  say del c --prev-kv
+  say del none
+  say endpoint hashkv
+  say endpoint hashkv --rev 5
+  say endpoint hashkv -w json
+  say endpoint hashkv --rev 99
+  say compaction 7
+  say compaction 9 --physical
+  say compaction 3
+  say get a --rev 3
+  say endpoint hashkv
+}
+
+leases() {
+  local lease id=1234
+  lease=$(ctl lease grant 600 | cut -d ' ' -f 2)
+  id=$lease
+  {
+    say put --lease="$lease" l1 x
+    say put --lease="$lease" l0 y
+    say lease list
+    say lease keep-alive --once "$lease"
+    # etcd lists the keys of a lease in any order.
+    say lease timetolive --keys "$lease" | sed -E 's/remaining\([0-9]+s\)/remaining/; s/l1 l0/l0 l1/'
+    say lease revoke "$lease"
+    say lease revoke "$lease"
+    say lease timetolive "$lease"
+  } | sed "s/$id/LEASE/g"
+  say get --prefix l
+}
+
+watches() {
+  local watch revision
+  revision=$(ctl get none -w json | sed -E 's/.*"revision":([0-9]+).*/\1/')
+  etcdctl --endpoints "$url" watch --prefix w --rev $((revision + 1)) --prev-kv >"$out/watch" 2>&1 &
+  watch=$!
+  ctl put w1 1 >/dev/null
+  ctl del w1 >/dev/null
+  until_in "$out/watch" DELETE
+  kill "$watch"; wait "$watch" 2>/dev/null
+  cat "$out/watch"
+}
+
+locks() {
+  local elected
+  say lock mine -- echo locked
+  etcdctl --endpoints "$url" elect e me >"$out/elect" 2>&1 &
+  elected=$!
+  until_in "$out/elect" me
+  kill -INT "$elected"; wait "$elected"; echo "exit code $?"
+  sed 's/^e.*/KEY/' "$out/elect"
+}
+
+# Copies keys as they are written to the other member that is named.
+mirror() {
+  local copying
+  etcdctl --endpoints "$url" make-mirror --prefix m --dest-prefix copy "$url" >"$out/mirror" 2>&1 &
+  copying=$!
+  ctl put m1 1 >/dev/null
+  for _ in $(seq 300); do [ "$(ctl get copy1 --print-value-only)" = 1 ] && break; sleep 0.1; done
+  kill "$copying"; wait "$copying" 2>/dev/null
+  say get copy1
+}
+
+upkeep() {
+  say endpoint health | sed -E 's/took = .*/took/'
+  say alarm list
+  say alarm disarm
+  say defrag
+  say snapshot save "$out/snapshot" | sed -E -e '/^\{/d' -e "s|$out||"
+  say snapshot status "$out/snapshot" -w json | sed -E -e 's/"(hash|totalKey|totalSize)":[0-9]+,?//g' -e "s|$out||"
+  ctl snapshot restore "$out/snapshot" --data-dir "$out/restored" >/dev/null 2>&1
+  echo "restored: $?"
+}
+
+scenario() {
+  url=$1 out=$folder/$2
+  mkdir "$out"
+  for part in keys leases watches locks mirror upkeep; do "$part" >"$out/$part.txt" 2>&1; done
+}
+
+compare() {
+  local part
+  for part in keys leases watches locks mirror upkeep; do
+    if diff "$folder/etcd/$part.txt" "$folder/balsa/$part.txt"; then
+      ok "$part: the same in $(wc -l <"$folder/etcd/$part.txt") lines"
+    else
+      wrong "$part"
+    fi
+  done
+}
+
+works() {
+  local what=$1 wanted=$2
+  shift 2
+  local printed
+  printed=$(ctl "$@" 2>&1)
+  if grep -qE -- "$wanted" <<<"$printed"; then ok "$what"; else wrong "$what: $printed"; fi
+}
+
+fill() {
+  local number
+  for number in $(seq 40); do
+    head -c 1000000 /dev/zero | tr '\0' x | ctl put "fill/$number" >/dev/null 2>"$folder/full" || return
+  done
+}
+
+begin
+start_three --set limits.store_bytes_max=30000000
+step 'Start etcd'
+take_port; etcd_url=$host:$port; take_port
+"${ETCD:-etcd}" --data-dir "$folder/etcd-data" --log-level error --listen-client-urls "http://$etcd_url" \
+  --advertise-client-urls "http://$etcd_url" --listen-peer-urls "http://$host:$port" >"$folder/etcd.log" 2>&1 9>&- &
+etcd=$!
+trap 'result=$?; kill "$etcd"; finish "$result"' EXIT
+await 'etcd serves' curl -sf -o "$folder/health" "http://$etcd_url/health"
+
+step 'The same commands for both'
+scenario "$etcd_url" etcd
+scenario "$(client 2)" balsa
+compare
+
+step 'Commands for a group'
+all=$(client 1),$(client 2),$(client 3)
+url=$all
+works 'all members are healthy' "$(client 3) is healthy" endpoint health
+works 'one of them leads' 'true, false' endpoint status
+works 'the members of the group are listed' "started, .*http://$(client 3)" member list
+hashes=$(ctl endpoint hashkv | cut -d ' ' -f 2 | sort -u)
+[ "$(wc -l <<<"$hashes")" = 1 ] && ok "all have the hash $hashes" || wrong "hashes differ: $hashes"
+agree_on_a_leader
+next=$((leader % 3 + 1))
+works 'another member leads' 'Leadership transferred' move-leader "$next"
+await 'they follow it' agree_on_a_leader
+works 'it says its version' '3\.' version
+
+step 'A full store'
+fill
+grep -q 'database space exceeded' "$folder/full" && ok 'puts are refused' || wrong 'puts go on'
+works 'there is an alarm' 'alarm:NOSPACE' alarm list
+works 'the status says so' 'alarm:NOSPACE' endpoint status -w json
+ctl alarm disarm >/dev/null && ok 'the alarm can be disarmed' || wrong 'it cannot be disarmed'
+ctl del --prefix fill/ >/dev/null
+[ -z "$(ctl alarm list)" ] && ok 'it is over when keys are deleted' || wrong 'the alarm stays'
+works 'puts go on' OK put a b
+
+step 'Checks that take long'
+url=$(client 1)
+works 'the performance is checked' 'Throughput is' check perf --load s
+works 'the memory is checked' 'memory used' check datascale --load s

@@ -1,0 +1,123 @@
+#!/usr/bin/env bash
+# Changes a group of three with `etcdctl member`, at followers and at the leader, while members are killed.
+#
+#   tests/compatibility/etcdctl/members.sh
+#
+# Needs etcdctl (Debian: apt install etcd-client).
+set -euo pipefail
+
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+export ETCDCTL_API=3
+
+# Asks one member: ctl ID COMMAND...
+ctl() {
+  local id=$1
+  shift
+  etcdctl --endpoints "$(client "$id")" --command-timeout 60s "$@" 2>&1
+}
+
+# A member that runs and does not lead.
+follower() {
+  local id
+  for id in "${!pids[@]}"; do
+    [ "$id" = "$leader" ] || break
+  done
+  echo "$id"
+}
+
+# The last command printed this: prints TEXT
+prints() {
+  if grep -qF -- "$1" <<<"$output"; then ok "prints $1"; else wrong "should print $1, and printed $output"; fi
+}
+
+# Adds a member through another one, and sets `new` to its id: add THROUGH [OPTION...]
+add() {
+  local through=$1
+  shift
+  take_port
+  client_ports+=("$port")
+  take_port
+  peer_ports+=("$port")
+  new=$((${#peer_ports[@]} - 1))
+  output=$(ctl "$through" member add "new-$new" --peer-urls "http://$(peer "$new")" "$@") || true
+  prints "Member $(printf %16x "$new") added to cluster"
+  prints "new-$new=http://$(peer "$new")"
+}
+
+# Starts a member that was added.
+start_added() {
+  start "$1" --set cluster.join=true --set "cluster.peers=$(others 0 1 2 3)" --set "raft.election_timeout_ms=$election_millis"
+}
+
+# A condition for await: lists THROUGH PATTERN
+lists() {
+  output=$(ctl "$1" member list) && grep -qE "$2" <<<"$output"
+}
+
+promotes() {
+  output=$(ctl "$1" member promote "$2") && grep -q "promoted" <<<"$output"
+}
+
+begin
+start_three
+
+step 'Add members, then start them'
+add "$(follower)"
+await 'it has not started' lists "$leader" "^$new, unstarted, , http://$(peer "$new"), , true"
+start_added "$new"
+await 'it votes' lists "$(follower)" "^$new, started, member-$new, http://$(peer "$new"), http://$(client "$new"), false"
+add "$leader" --learner
+output=$(ctl "$(follower)" member promote "$new") || true
+prints 'can only promote a learner member which is in sync with leader'
+start_added "$new"
+await 'it is promoted through a follower' promotes "$(follower)" "$new"
+
+step 'Correct the address of a member, and remove it'
+add "$leader"
+output=$(ctl "$(follower)" member update "$new" --peer-urls http://127.0.0.1:1) || true
+prints "Member $(printf %16x "$new") updated in cluster"
+output=$(ctl "$leader" member list)
+prints 'http://127.0.0.1:1'
+output=$(ctl "$(follower)" member remove "$new") || true
+prints "Member $(printf %16x "$new") removed from cluster"
+output=$(ctl "$(follower)" member remove "$new") || true
+prints 'member not found'
+
+step 'Replace a member that was killed'
+lost=$(follower)
+kill_member "$lost"
+output=$(ctl "$(follower)" member remove "$lost") || true
+prints "Member $(printf %16x "$lost") removed from cluster"
+add "$(follower)"
+start_added "$new"
+await 'the new one votes' lists "$leader" "^$new, started, .*, false"
+
+step 'Kill the leader while members are added'
+through=$(follower)
+for number in 1 2 3 4 5 6; do
+  ctl "$through" member add "late-$number" --peer-urls "http://127.0.0.1:$number" >"$folder/add-$number.txt" &
+  adding=$!
+  [ "$number" != 3 ] || kill_member "$leader"
+  wait "$adding" || true
+done
+await 'the others follow one leader' agree_on_a_leader
+output=$(ctl "$through" member list)
+for number in 1 2 3 4 5 6; do
+  count=$(grep -c "http://127.0.0.1:$number," <<<"$output" || true)
+  if grep -q 'added to cluster' "$folder/add-$number.txt"; then
+    [ "$count" = 1 ] && ok "member at :$number is there" || wrong "member at :$number is there $count times"
+  else
+    [ "$count" -le 1 ] && ok "$(cut -c 1-200 "$folder/add-$number.txt" | tail -n 1): there are $count" || wrong "$count members at :$number"
+  fi
+done
+
+step 'Change the leader'
+through=$(follower)
+output=$(ctl "$through" move-leader "$(printf %x "$through")") || true
+prints 'no leader endpoint given'
+output=$(ctl "$leader" move-leader "$(printf %x "$through")") || true
+prints 'Leadership transferred'
+await 'another one leads' agree_on_a_leader
+output=$(ctl "$(follower)" member remove "$(printf %x "$leader")") || true
+prints 'removed from cluster'

@@ -1,0 +1,79 @@
+#!/usr/bin/env bash
+# Takes data from Balsa to etcd and back: etcdctl saves a snapshot of Balsa, etcd serves it, etcdctl saves one there, and
+# Balsa serves that. Each time the keys, their history, leases and watches must be the same.
+#
+#   tests/compatibility/etcdctl/snapshot.sh
+#
+# Needs etcd and etcdctl (Debian: apt install etcd-server etcd-client).
+set -euo pipefail
+
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+export ETCDCTL_API=3
+
+ctl() {
+  etcdctl --endpoints "$url" "$@" 2>>"$folder/etcdctl.log"
+}
+
+# Everything that must be the same everywhere.
+content() {
+  ctl get --prefix '' -w json | sed -E 's/"header":\{[^}]*\},//'
+  ctl get --prefix '' --rev 9 -w json | sed -E 's/"header":\{[^}]*\},//'
+  ctl get k1 --rev 7
+  ctl lease list
+  timeout 3 etcdctl --endpoints "$url" watch --prefix '' --rev 8 || true
+}
+
+fill() {
+  local number lease
+  for number in 1 2 3 4 5 6; do ctl put "k$number" "v$number"; done
+  ctl put k1 again
+  ctl del k2
+  printf '\nput t1 x\nput t2 y\ndel k3\n\n\n' | ctl txn
+  lease=$(ctl lease grant 6000 | cut -d ' ' -f 2)
+  ctl put --lease="$lease" leased x
+  head -c 200000 /dev/zero | tr '\0' z | ctl put large
+  ctl compact 7
+}
+
+compare() {
+  content >"$folder/$1"
+  if diff "$folder/balsa" "$folder/$1"; then
+    ok "$2, $(wc -l <"$folder/$1") lines"
+  else
+    wrong "$2"
+  fi
+}
+
+begin
+start_three
+url=$(client 1)
+step 'Save a snapshot of Balsa'
+fill >/dev/null
+content >"$folder/balsa"
+ctl snapshot save "$folder/of-balsa"
+ctl snapshot status "$folder/of-balsa"
+
+step 'Serve it with etcd'
+ctl snapshot restore "$folder/of-balsa" --data-dir "$folder/etcd"
+take_port
+url=$host:$port
+take_port
+etcd --data-dir "$folder/etcd" --log-level error --listen-client-urls "http://$url" \
+  --advertise-client-urls "http://$url" --listen-peer-urls "http://$host:$port" \
+  >"$folder/etcd.log" 2>&1 9>&- &
+etcd=$!
+trap 'result=$?; kill "$etcd"; finish "$result"' EXIT
+await 'etcd serves' curl -sf -o "$folder/health" "http://$url/health"
+compare etcd-content 'etcd has what Balsa had'
+ctl snapshot save "$folder/of-etcd"
+
+step 'Serve that with Balsa'
+"$balsa" snapshot restore "$folder/of-etcd" --skip-revisions 0 --data-dir "$folder/again" \
+  --listen-addr "$host:0" --set cluster.name=again 9>&-
+take_port
+url=$host:$port
+"$balsa" serve --end-with-stdin --data-dir "$folder/again" --listen-addr "$host:0" --http-port "$port" \
+  --set cluster.name=again <"$folder/lifeline" >"$folder/again.log" 2>&1 9>&- &
+await 'Balsa serves' curl -sf -o "$folder/health" "http://$url/health"
+compare again-content 'Balsa has what etcd had'

@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Tests of etcd3, a client for Node.js, against three members with TLS and users.
+#
+#   tests/compatibility/node/run.sh
+#
+# Needs Node.js 20 or newer, whose npm fetches etcd3, and openssl. scripts/cluster.sh lists the variables that it reads. With
+# ENDPOINTS, the tests run once against servers that are there already, such as etcd.
+set -euo pipefail
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
+
+fetch_client() {
+  step 'Fetch etcd3'
+  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$folder/node" etcd3@1.1.2 9>&-
+}
+
+# Runs the tests: run_tests ENDPOINTS WHAT
+run_tests() {
+  local log=$folder/tests-${2// /-}.txt result=ok
+  # The client's timers would keep the process for half a minute.
+  ENDPOINTS=$1 NODE_PATH=$folder/node/node_modules \
+    node --test --test-force-exit --test-reporter=tap "$here/client.test.js" >"$log" 2>&1 9>&- || result=wrong
+  [ "$result" = ok ] || cat "$log"
+  "$result" "$2: $(sed -n 's/^# pass //p' "$log") tests passed"
+}
+
+if [ -n "${ENDPOINTS-}" ]; then
+  begin_checks
+  fetch_client
+  run_tests "$ENDPOINTS" 'servers that were there'
+  exit
+fi
+
+begin
+fetch_client
+start_three_with_users
+step 'Run the tests'
+run_tests "$(client 1),$(client 2),$(client 3)" 'TLS and users'

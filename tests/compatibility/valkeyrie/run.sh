@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Runs the test suite of valkeyrie, a Go library for key-value stores, with its etcd v3 store against three members: once
+# without faults, and once while a follower is killed.
+#
+#   tests/compatibility/valkeyrie/run.sh
+#
+# Needs Go 1.23 or newer, which fetches the libraries. scripts/cluster.sh lists the variables that it reads. With
+# ENDPOINTS, the tests run once against servers that are there already, such as etcd.
+set -euo pipefail
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
+# The tests need leases of 2 seconds.
+election_millis=1000
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
+
+build_tests() {
+  step 'Fetch valkeyrie and build its tests'
+  (cd "$here" && go test -c -o "$folder/tests" .) 9>&-
+}
+
+# Runs the tests: run_tests ENDPOINTS WHAT
+run_tests() {
+  local log=$folder/tests-${2// /-}.txt result=ok
+  ENDPOINTS=$1 "$folder/tests" -test.v -test.timeout 5m >"$log" 2>&1 9>&- || result=wrong
+  grep -E '^ +--- |^panic|Error:' "$log" || true
+  "$result" "$2: $(grep -cE '^ +--- PASS' "$log" || true) parts passed"
+}
+
+if [ -n "${ENDPOINTS-}" ]; then
+  begin_checks
+  build_tests
+  run_tests "$ENDPOINTS" "$ENDPOINTS"
+  exit
+fi
+
+begin
+build_tests
+start_three
+all=$(client 1),$(client 2),$(client 3)
+step 'Run the tests'
+run_tests "$all" 'three members'
+
+# Through the other two: the suite does not repeat what its own member has not answered.
+step 'Run them while a follower is killed'
+kill_a_follower_soon
+run_tests "$(client "$leader"),$(client $((6 - leader - killed)))" "without member $killed"
+await_kill

@@ -1,0 +1,61 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.balsa</groupId>
+    <artifactId>balsa</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>balsa-verification</artifactId>
+  <description>What the protocol itself has to pass: simulated faults, every state of small groups, planted bugs.</description>
+
+  <properties>
+    <test.classes>concurrent</test.classes>
+    <!-- Exhaustive checks run for minutes. -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <excludedGroups>soak,mutants</excludedGroups>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-kv-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Runs the tests of the core against its mutants. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <!-- Ten thousand seeds, or as many as sim.seeds says, on all cores. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <groups>soak</groups>
+        <excludedGroups>mutants</excludedGroups>
+      </properties>
+    </profile>
+    <!-- Every mutant of the core, or one in mutants.every, on all cores. -->
+    <profile>
+      <id>mutants</id>
+      <properties>
+        <groups>mutants</groups>
+        <!-- Shows each as it goes. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <excludedGroups>soak</excludedGroups>
+      </properties>
+    </profile>
+  </profiles>
+</project>

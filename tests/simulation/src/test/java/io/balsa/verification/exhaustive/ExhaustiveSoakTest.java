@@ -1,0 +1,30 @@
+package io.balsa.verification.exhaustive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.stream.Stream;
+
+/// Explores groups that are too large for a build: `mvn -Psoak -pl tests/simulation -am verify
+/// -Dtest=ExhaustiveSoakTest`. `-Dcheck.bounds=3,3,1,1,0,false,false,NOTHING_ELSE` tries other
+/// bounds, in the order of the components of [Bounds].
+@Tag("soak")
+class ExhaustiveSoakTest {
+    static Stream<Bounds> bounds() {
+        var chosen = System.getProperty("check.bounds");
+        return chosen == null ? Stream.of(BoundedChecks.LARGE) : Stream.of(Bounds.parse(chosen));
+    }
+
+    @ParameterizedTest
+    @MethodSource("bounds")
+    void findsNothingInAnyState(Bounds bounds) {
+        var report = Exploration.of(bounds);
+
+        System.out.println(report);
+        assertThat(report.violation()).as(report.way()).isNull();
+        assertThat(report.unmet()).as("what makes the rules bite").isEmpty();
+    }
+}
