@@ -27,7 +27,6 @@
     <module>raft/transport</module>
     <module>raft/transport-grpc</module>
     <module>raft/transport-http</module>
-    <module>raft/tcp</module>
     <module>raft/micrometer</module>
     <module>raft/member</module>
     <module>server/store</module>
@@ -153,11 +152,6 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-http</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-tcp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,7 @@ packages() {
   fi
 }
 
-modules=(client raft-core raft-log raft-node raft-transport raft-tcp raft-grpc raft-http raft-member
+modules=(client raft-core raft-log raft-node raft-transport raft-grpc raft-http raft-member
   raft-micrometer tls)
 files=()
 shopt -s nullglob # Packages of generated classes have no sources here.

@@ -104,11 +104,6 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
-        <artifactId>balsa-raft-tcp</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>

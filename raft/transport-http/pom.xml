@@ -97,11 +97,6 @@
       <artifactId>balsa-raft-grpc</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-tcp</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-tcp</artifactId>
+      <artifactId>balsa-raft-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -2,7 +2,6 @@
 module io.balsa.raft.member {
     requires transitive io.balsa.raft.node;
     requires transitive io.balsa.raft.transport;
-    requires io.balsa.raft.tcp;
     requires static transitive org.jspecify;
     requires org.slf4j;
 

@@ -16,4 +16,5 @@ module io.balsa.raft.transport {
     exports io.balsa.raft.transport.v1;
     exports io.balsa.raft.transport.protocol;
     exports io.balsa.raft.transport.socket;
+    exports io.balsa.raft.transport.tcp;
 }

@@ -2,11 +2,11 @@ package io.balsa.benchmarks.transport;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.grpc.GrpcProtocol;
-import io.balsa.raft.tcp.TcpProtocol;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.raft.transport.tcp.TcpProtocol;
 
 import java.io.IOException;
 import java.util.Map;

@@ -7,12 +7,12 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.tcp.TcpProtocol;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.startup.ClusterId;
 

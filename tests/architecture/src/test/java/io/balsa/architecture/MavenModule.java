@@ -50,17 +50,22 @@ record MavenModule(String folder, String packages, List<String> uses, List<Strin
                     module(
                             "raft/transport-grpc",
                             "io.balsa.raft.grpc..",
-                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/tls"),
                             with("io.grpc..", "io.netty..", "com.google..")),
                     module(
                             "raft/transport-http",
                             "io.balsa.raft.http..",
-                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
-                            with("io.netty..")),
-                    module(
-                            "raft/tcp",
-                            "io.balsa.raft.tcp..",
-                            List.of("raft/core", "raft/log", "raft/node", "raft/transport", "raft/tls"),
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/tls"),
                             with("io.netty..")),
                     module(
                             "raft/micrometer",
@@ -70,12 +75,7 @@ record MavenModule(String folder, String packages, List<String> uses, List<Strin
                     module(
                             "raft/member",
                             "io.balsa.raft.member..",
-                            List.of(
-                                    "raft/core",
-                                    "raft/log",
-                                    "raft/node",
-                                    "raft/transport",
-                                    "raft/tcp"),
+                            List.of("raft/core", "raft/log", "raft/node", "raft/transport"),
                             with("org.slf4j..")),
                     module(
                             "raft/testkit",
@@ -103,7 +103,6 @@ record MavenModule(String folder, String packages, List<String> uses, List<Strin
                                     "raft/transport",
                                     "raft/transport-grpc",
                                     "raft/transport-http",
-                                    "raft/tcp",
                                     "raft/micrometer",
                                     "raft/tls",
                                     "server/store",
@@ -127,7 +126,12 @@ record MavenModule(String folder, String packages, List<String> uses, List<Strin
                     module(
                             "integrations/junit",
                             "io.balsa.junit..",
-                            List.of("client", "server/app", "raft/core", "raft/node", "raft/testkit"),
+                            List.of(
+                                    "client",
+                                    "server/app",
+                                    "raft/core",
+                                    "raft/node",
+                                    "raft/testkit"),
                             with("org.junit.jupiter..")),
                     module(
                             "integrations/micrometer",

@@ -23,12 +23,12 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.runtime.ThreadRuntime;
-import io.balsa.raft.tcp.TcpProtocol;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.raft.transport.tcp.TcpProtocol;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

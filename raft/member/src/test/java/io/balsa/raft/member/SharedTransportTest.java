@@ -13,11 +13,11 @@ import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.tcp.TcpProtocol;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.raft.transport.tcp.TcpProtocol;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

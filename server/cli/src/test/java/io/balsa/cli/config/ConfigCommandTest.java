@@ -56,7 +56,8 @@ class ConfigCommandTest {
 
     @Test
     void theDocumentListsEveryKeyWithItsDefaultAndItsVariable() throws Exception {
-        var rows = Files.readString(Path.of("../../docs/operate/configuration.md")).lines().toList();
+        var rows =
+                Files.readString(Path.of("../../docs/operate/configuration.md")).lines().toList();
         for (var told : ConfigReader.read(null, Overrides.none()).settings()) {
             var key = told.key();
             var row = rows.stream().filter(line -> line.startsWith("| `" + key + "` |")).toList();

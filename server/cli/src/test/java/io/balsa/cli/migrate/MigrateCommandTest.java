@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Moves from a server with etcd's API, which is Balsa here. `tests/compatibility/etcdctl/migrate.sh`
-/// does it with etcd.
+/// Moves from a server with etcd's API, which is Balsa here.
+/// `tests/compatibility/etcdctl/migrate.sh` does it with etcd.
 class MigrateCommandTest {
     @RegisterExtension final TestGroup group = new TestGroup();
 

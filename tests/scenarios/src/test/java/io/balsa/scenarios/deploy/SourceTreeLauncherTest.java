@@ -40,10 +40,10 @@ class SourceTreeLauncherTest {
                         "config.toml.example",
                         "deploy/launcher/balsa",
                         "raft/core/pom.xml",
-"raft/core/src/main/Raft.java",
-"client/pom.xml",
-"client/src/main/Client.java",
-"server/cli/pom.xml",
+                        "raft/core/src/main/Raft.java",
+                        "client/pom.xml",
+                        "client/src/main/Client.java",
+                        "server/cli/pom.xml",
                         "server/cli/src/main/Main.java")) {
             write(source, "");
         }

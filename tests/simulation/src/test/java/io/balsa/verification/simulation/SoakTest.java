@@ -18,9 +18,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Runs far more seeds than a build, on all cores: `mvn -Psoak -pl tests/simulation -am verify`. Prints
-/// the speed and what the seeds met. `-Dsim.meets="reverted members isolated"` also prints the
-/// seeds that met this; `|` separates several.
+/// Runs far more seeds than a build, on all cores: `mvn -Psoak -pl tests/simulation -am verify`.
+/// Prints the speed and what the seeds met. `-Dsim.meets="reverted members isolated"` also prints
+/// the seeds that met this; `|` separates several.
 @Tag("soak")
 class SoakTest {
     private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);

@@ -4,6 +4,6 @@
 /// This package only carries frames from one process to another. Everything else is in
 /// [io.balsa.raft.transport]. docs/internals/peer-tcp.md describes the format.
 @NullMarked
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import org.jspecify.annotations.NullMarked;

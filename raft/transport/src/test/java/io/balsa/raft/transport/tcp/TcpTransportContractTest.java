@@ -1,4 +1,4 @@
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;

@@ -1,4 +1,4 @@
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import static io.balsa.raft.testkit.contract.Polling.until;
 

@@ -1,4 +1,4 @@
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,4 @@
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.contract.TransportContract;

@@ -1,4 +1,4 @@
-package io.balsa.raft.tcp;
+package io.balsa.raft.transport.tcp;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
