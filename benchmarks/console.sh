@@ -25,7 +25,7 @@ finish() {
 trap finish EXIT
 
 # The browser of the tests.
-tests=$tree/server/app/src/test/java/io/balsa/server/http/console
+tests=$tree/server/app/src/test/java/io/balsa/server/console
 "$jdk/bin/javac" -proc:none -nowarn -d "$data/classes" -classpath "$libraries" \
   "$tests"/{Chromium,BrowserPage,ConsoleMeasurement}.java
 
@@ -40,4 +40,4 @@ done
 
 echo "$(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg)"
 "$jdk/bin/java" -classpath "$data/classes:$libraries" \
-  io.balsa.server.http.console.ConsoleMeasurement "http://$client" "$member" "${1:-1000000}"
+  io.balsa.server.console.ConsoleMeasurement "http://$client" "$member" "${1:-1000000}"

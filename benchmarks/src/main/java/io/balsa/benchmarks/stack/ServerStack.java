@@ -5,9 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.grpc.GrpcService;
 
-import io.balsa.server.http.HttpResponse;
-import io.balsa.server.port.ClientPort;
-import io.balsa.server.port.ClientPortLimits;
+import io.balsa.server.net.ClientPort;
+import io.balsa.server.net.ClientPortLimits;
+import io.balsa.server.net.http.HttpResponse;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.PutResponse;

@@ -13,11 +13,11 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LeadershipTransfer;
-import io.balsa.server.port.CallErrorInterceptor;
+import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.startup.StartupSequence;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
 import io.balsa.server.startup.StartupWarnings;
-import io.balsa.server.tracing.Tracing;
+import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 

@@ -18,10 +18,10 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.metrics.ServerMetrics;
 import io.balsa.server.startup.PeerPortOpener;
 import io.balsa.server.startup.RaftNodeStarter;
 import io.balsa.server.startup.StorageOpener;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@
 <included>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder class="io.balsa.server.logging.PrintableJsonEncoder">
+    <encoder class="io.balsa.server.telemetry.logging.PrintableJsonEncoder">
       <withSequenceNumber>false</withSequenceNumber>
       <withNanoseconds>false</withNanoseconds>
       <withContext>false</withContext>

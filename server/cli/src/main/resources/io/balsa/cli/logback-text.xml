@@ -1,8 +1,8 @@
 <!-- For people. -->
 <included>
   <!-- Nothing that came from outside can forge a line. -->
-  <conversionRule conversionWord="msg" class="io.balsa.server.logging.PrintableMessageConverter"/>
-  <conversionRule conversionWord="ex" class="io.balsa.server.logging.PrintableExceptionConverter"/>
+  <conversionRule conversionWord="msg" class="io.balsa.server.telemetry.logging.PrintableMessageConverter"/>
+  <conversionRule conversionWord="ex" class="io.balsa.server.telemetry.logging.PrintableExceptionConverter"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

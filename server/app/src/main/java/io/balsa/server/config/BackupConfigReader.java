@@ -1,7 +1,7 @@
 package io.balsa.server.config;
 
-import io.balsa.server.backup.ScheduledBackups.Schedule;
 import io.balsa.server.config.Settings.Bounds;
+import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.balsa.server.config.ServerConfig.Logging;
 import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.http.console.ConsoleMode;
+import io.balsa.server.console.ConsoleMode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,10 +10,10 @@ import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Limits;
 import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.port.ClientPortLimits;
-import io.balsa.server.port.ClientPortLimits.Memory;
-import io.balsa.server.port.ClientPortLimits.Timeouts;
-import io.balsa.server.watch.WatchLimits;
+import io.balsa.server.net.ClientPortLimits;
+import io.balsa.server.net.ClientPortLimits.Memory;
+import io.balsa.server.net.ClientPortLimits.Timeouts;
+import io.balsa.server.service.watch.WatchLimits;
 
 /// Reads the section `limits`.
 final class LimitConfigReader {

@@ -1,10 +1,10 @@
 package io.balsa.server.config;
 
 import io.balsa.raft.transport.SharedSecret;
-import io.balsa.server.auth.TokenFile;
 import io.balsa.server.config.ServerConfig.Admin;
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.ServerConfig.Security;
+import io.balsa.server.service.auth.TokenFile;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
 

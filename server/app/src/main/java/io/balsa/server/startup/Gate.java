@@ -2,18 +2,18 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.StartException;
-import io.balsa.server.admission.Budgets;
-import io.balsa.server.auth.AdminPolicy;
-import io.balsa.server.auth.AdminToken;
-import io.balsa.server.auth.Authenticator;
-import io.balsa.server.auth.Login;
-import io.balsa.server.auth.Passwords;
-import io.balsa.server.auth.TokenFile;
-import io.balsa.server.auth.UserTokens;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.pipeline.AccessControl;
-import io.balsa.server.pipeline.Pipeline;
+import io.balsa.server.service.admission.Budgets;
+import io.balsa.server.service.auth.AdminPolicy;
+import io.balsa.server.service.auth.AdminToken;
+import io.balsa.server.service.auth.Authenticator;
+import io.balsa.server.service.auth.Login;
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.auth.TokenFile;
+import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.pipeline.AccessControl;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package io.balsa.server.startup;
 
-import io.balsa.server.binding.HttpApi;
-import io.balsa.server.etcd.gateway.Gateway;
-import io.balsa.server.http.HttpMethod;
-import io.balsa.server.http.LocalMember;
-import io.balsa.server.http.failover.FailoverRoutes;
-import io.balsa.server.http.health.HealthRoutes;
-import io.balsa.server.http.keys.KeyRoutes;
-import io.balsa.server.http.metrics.MetricsRoute;
-import io.balsa.server.http.metrics.RecentMetricsRoute;
-import io.balsa.server.http.metrics.SnapshotRoute;
-import io.balsa.server.http.openapi.OpenApiRoute;
-import io.balsa.server.http.openraft.OpenraftMetrics;
-import io.balsa.server.http.openraft.OpenraftRoutes;
+import io.balsa.server.api.admin.health.HealthRoutes;
+import io.balsa.server.api.admin.metrics.MetricsRoute;
+import io.balsa.server.api.admin.metrics.RecentMetricsRoute;
+import io.balsa.server.api.admin.metrics.SnapshotRoute;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.compat.failover.FailoverRoutes;
+import io.balsa.server.api.compat.openraft.OpenraftMetrics;
+import io.balsa.server.api.compat.openraft.OpenraftRoutes;
+import io.balsa.server.api.gateway.Gateway;
+import io.balsa.server.api.keys.KeyRoutes;
+import io.balsa.server.api.openapi.OpenApiRoute;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.LocalMember;
 import io.grpc.BindableService;
 
 import java.util.List;

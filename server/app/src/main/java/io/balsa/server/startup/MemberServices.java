@@ -1,15 +1,15 @@
 package io.balsa.server.startup;
 
-import io.balsa.server.group.ReplicatedStore;
-import io.balsa.server.health.DiskProbe;
-import io.balsa.server.health.Readiness;
-import io.balsa.server.lease.Leases;
-import io.balsa.server.metrics.ServerMetrics;
-import io.balsa.server.pipeline.MembershipRequests;
-import io.balsa.server.pipeline.Pipeline;
-import io.balsa.server.pipeline.StoreRequests;
-import io.balsa.server.tracing.Tracing;
-import io.balsa.server.watch.WatchHub;
+import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.pipeline.MembershipRequests;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.watch.WatchHub;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.server.telemetry.tracing.Tracing;
 
 import org.jspecify.annotations.Nullable;
 

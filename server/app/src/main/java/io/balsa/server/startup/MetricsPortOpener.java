@@ -2,16 +2,16 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.StartException;
-import io.balsa.server.binding.HttpApi;
+import io.balsa.server.api.admin.health.HealthRoutes;
+import io.balsa.server.api.admin.metrics.MetricsRoute;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.compat.openraft.OpenraftMetrics;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.http.HttpMethod;
-import io.balsa.server.http.HttpRoutes;
-import io.balsa.server.http.health.HealthRoutes;
-import io.balsa.server.http.metrics.MetricsRoute;
-import io.balsa.server.http.openraft.OpenraftMetrics;
-import io.balsa.server.port.ClientPort;
-import io.balsa.server.port.ClientPortLimits;
-import io.balsa.server.port.ClientPortLimits.Memory;
+import io.balsa.server.net.ClientPort;
+import io.balsa.server.net.ClientPortLimits;
+import io.balsa.server.net.ClientPortLimits.Memory;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRoutes;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -16,7 +16,7 @@ import io.balsa.server.Address;
 import io.balsa.server.OpenPorts;
 import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.metrics.ServerMetrics;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
 
 import org.jspecify.annotations.Nullable;

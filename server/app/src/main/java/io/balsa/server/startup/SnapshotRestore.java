@@ -21,10 +21,10 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.etcd.snapshot.Progress;
-import io.balsa.server.etcd.snapshot.SnapshotFile;
-import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;

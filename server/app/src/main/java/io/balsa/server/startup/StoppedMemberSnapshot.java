@@ -7,8 +7,8 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.etcd.snapshot.SnapshotWriter;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Engine;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,7 +13,6 @@ import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.server.Address;
-import io.balsa.server.backup.ScheduledBackups.Schedule;
 import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Format;
@@ -25,6 +24,7 @@ import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.config.ServerConfig.Raft;
 import io.balsa.server.config.ServerConfig.Storage;
+import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

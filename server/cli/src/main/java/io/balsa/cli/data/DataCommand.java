@@ -19,8 +19,8 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
-import io.balsa.server.logging.TerminalSafeText;
 import io.balsa.server.startup.LogFolders;
+import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
 

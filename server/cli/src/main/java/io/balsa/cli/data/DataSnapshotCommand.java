@@ -4,7 +4,7 @@ import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;

@@ -3,7 +3,7 @@ package io.balsa.cli.keys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.logging.TerminalSafeText;
+import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import java.util.Base64;
 

@@ -11,7 +11,7 @@ import io.balsa.server.StartException;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
-import io.balsa.server.logging.LibraryLogging;
+import io.balsa.server.telemetry.logging.LibraryLogging;
 
 import org.jspecify.annotations.Nullable;
 

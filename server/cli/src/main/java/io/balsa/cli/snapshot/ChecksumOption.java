@@ -1,6 +1,6 @@
 package io.balsa.cli.snapshot;
 
-import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
 import picocli.CommandLine.Option;
 

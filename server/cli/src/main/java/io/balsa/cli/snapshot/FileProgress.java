@@ -1,7 +1,7 @@
 package io.balsa.cli.snapshot;
 
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.etcd.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.Progress;
 
 import java.nio.file.Path;
 import java.util.OptionalDouble;

@@ -6,9 +6,9 @@ import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.server.etcd.snapshot.SnapshotFile;
-import io.balsa.server.etcd.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.balsa.cli.terminal;
 
-import io.balsa.server.logging.TerminalSafeText;
+import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import java.util.ArrayList;
 import java.util.List;

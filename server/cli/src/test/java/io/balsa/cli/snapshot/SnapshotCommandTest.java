@@ -10,8 +10,8 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.server.etcd.snapshot.SnapshotWriter;
-import io.balsa.server.etcd.snapshot.SortSpace;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.testkit.TestGroup;
 
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /// The HTTP routes of a member, from its OpenAPI description.
 final class OpenApiRoutes {
-    private static final String DESCRIPTION = "/io/balsa/server/http/openapi/openapi.json";
+    private static final String DESCRIPTION = "/io/balsa/server/api/openapi/openapi.json";
 
     private OpenApiRoutes() {}
 

@@ -1,0 +1,172 @@
+package io.balsa.server.api.admin;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.pipeline.MembershipRequests;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.GroupAdministration;
+import io.balsa.server.service.store.GroupRequest.Conditional;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.InitRequest;
+import io.balsa.wire.v1.MemberStatus;
+import io.balsa.wire.v1.MembershipResponse;
+import io.balsa.wire.v1.RotateTokenKeyResponse;
+import io.balsa.wire.v1.SnapshotResponse;
+import io.balsa.wire.v1.TransferRequest;
+import io.balsa.wire.v1.TransferResponse;
+import io.grpc.BindableService;
+import io.grpc.StatusException;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// The gRPC service for the administration of this member and its cluster.
+public final class AdminService implements AutoCloseable {
+    /// Each watcher costs a message for every change. The limit is for each owner of a budget.
+    private static final int WATCHERS_MAX = 64;
+
+    private final GroupAdministration group;
+    private final MembershipRequests changes;
+    private final StoreRequests requests;
+    private final Readiness readiness;
+    private final String peerAddress;
+    private final V1Errors errors;
+    private final AdminResponses responses;
+
+    /// The watchers, with their owners.
+    private final Map<StatusWatcher, Object> watchers = new ConcurrentHashMap<>();
+
+    /// @param peerAddress the member's address for other members
+    public AdminService(
+            MembershipRequests changes,
+            StoreRequests requests,
+            Readiness readiness,
+            V1Errors errors,
+            String peerAddress) {
+        this.group = changes.group();
+        this.changes = changes;
+        this.requests = requests;
+        this.readiness = readiness;
+        this.peerAddress = peerAddress;
+        this.errors = errors;
+        this.responses = new AdminResponses(errors.addresses());
+    }
+
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, AdminServiceGrpc.getServiceDescriptor(), errors::of)
+                .unary(AdminServiceGrpc.getStatusMethod(), _ -> Request.immediate(this::status))
+                .serverStreaming(AdminServiceGrpc.getWatchMethod(), (_, client) -> watch(client))
+                .unary(AdminServiceGrpc.getInitMethod(), this::init)
+                .unary(
+                        AdminServiceGrpc.getAddLearnerMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getPromoteMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getChangeMembershipMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getRemoveMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(
+                        AdminServiceGrpc.getMoveMethod(),
+                        request -> change(() -> AdminRequests.of(request)))
+                .unary(AdminServiceGrpc.getTransferMethod(), this::transfer)
+                .unary(AdminServiceGrpc.getSnapshotMethod(), _ -> snapshot())
+                .unary(AdminServiceGrpc.getRotateTokenKeyMethod(), _ -> rotateTokenKey());
+    }
+
+    private MemberStatus status() {
+        return responses.of(group.state(), readiness.isReady());
+    }
+
+    private Request<StatusWatcher> watch(ServerStream<MemberStatus> client) {
+        return Request.of(call -> {
+            if (Collections.frequency(watchers.values(), call.owner()) >= WATCHERS_MAX) {
+                throw errors.tooMany("watches of the status by one client", WATCHERS_MAX);
+            }
+            var watcher = new StatusWatcher(client, watchers::remove);
+            watchers.put(watcher, call.owner());
+            watcher.follow(group, this::status);
+            return completedFuture(watcher);
+        });
+    }
+
+    /// Ends the streams of all watchers.
+    @Override
+    public void close() {
+        watchers.keySet().forEach(watcher -> watcher.fail(errors.stopping()));
+    }
+
+    private Request<MembershipResponse> init(InitRequest request) throws StatusException {
+        return changes.found(valid(() -> first(request.getMembersList()))).map(this::membership);
+    }
+
+    private SortedMap<MemberId, String> first(List<io.balsa.wire.v1.MemberAddress> members) {
+        var self = group.state().member();
+        var first = new TreeMap<>(AdminRequests.addresses(members));
+        if (first.isEmpty() || first.getOrDefault(self, " ").isEmpty()) {
+            first.put(self, peerAddress);
+        }
+        return first;
+    }
+
+    private Request<MembershipResponse> change(Supplier<Conditional> wanted)
+            throws StatusException {
+        return changes.request(valid(wanted)).map(this::membership);
+    }
+
+    private <T> T valid(Supplier<T> request) throws StatusException {
+        try {
+            return request.get();
+        } catch (IllegalArgumentException wrong) {
+            throw errors.invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private MembershipResponse membership(MembershipEntry entry) {
+        return MembershipResponse.newBuilder()
+                .setMembership(responses.membership(entry, group.state()))
+                .build();
+    }
+
+    private Request<TransferResponse> transfer(TransferRequest request) throws StatusException {
+        return changes.request(valid(() -> AdminRequests.of(request)))
+                .map(_ -> {
+                    var status = status();
+                    var response = TransferResponse.newBuilder().setTerm(status.getTerm());
+                    return (status.hasLeader() ? response.setLeader(status.getLeader()) : response)
+                            .build();
+                });
+    }
+
+    private Request<SnapshotResponse> snapshot() {
+        return Request.of(_ -> group.snapshot())
+                .map(entry ->
+                        SnapshotResponse.newBuilder()
+                                .setSnapshot(AdminResponses.entry(entry))
+                                .build());
+    }
+
+    private Request<RotateTokenKeyResponse> rotateTokenKey() {
+        return requests.command(
+                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(UserTokens.newKey())))
+                .map(_ -> RotateTokenKeyResponse.getDefaultInstance());
+    }
+}

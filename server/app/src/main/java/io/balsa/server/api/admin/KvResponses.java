@@ -1,0 +1,106 @@
+package io.balsa.server.api.admin;
+
+import static io.balsa.server.api.etcd.ByteStrings.string;
+
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.DeleteResult;
+import io.balsa.kv.store.KvResult.PutResult;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.wire.v1.CompactResult;
+import io.balsa.wire.v1.CompareAndSetResult;
+import io.balsa.wire.v1.ExecuteRequest.CommandCase;
+import io.balsa.wire.v1.ExecuteResponse;
+import io.balsa.wire.v1.GetResult;
+import io.balsa.wire.v1.HistoryResult;
+import io.balsa.wire.v1.OpenSessionResult;
+import io.balsa.wire.v1.Pair;
+
+import java.util.List;
+
+/// Converts results of the store into messages.
+final class KvResponses {
+    private KvResponses() {}
+
+    static ExecuteResponse.Builder of(CommandCase command, StoreAnswer answer) {
+        var result = answer.result();
+        var response =
+                ExecuteResponse.newBuilder().setTerm(answer.term()).setRevision(result.revision());
+        switch (command) {
+            case PUT -> response.setPut(put((PutResult) result));
+            case DELETE -> response.setDelete(delete((DeleteResult) result));
+            case GET -> response.setGet(get((RangeResult) result));
+            case COMPARE_AND_SET -> response.setCompareAndSet(compareAndSet((TxnResult) result));
+            case RANGE -> response.setRange(range((RangeResult) result));
+            case COMPACT -> response.setCompact(CompactResult.getDefaultInstance());
+            case OPEN_SESSION -> response.setOpenSession(OpenSessionResult.getDefaultInstance());
+            case HISTORY -> response.setHistory(history((RangeResult) result));
+            case COMMAND_NOT_SET -> throw new IllegalArgumentException("it was refused before");
+        }
+        return response;
+    }
+
+    private static io.balsa.wire.v1.PutResult put(PutResult result) {
+        var answer = io.balsa.wire.v1.PutResult.newBuilder();
+        var previous = result.previous();
+        if (previous != null) {
+            answer.setPrevious(pair(previous));
+        }
+        return answer.build();
+    }
+
+    private static io.balsa.wire.v1.DeleteResult delete(DeleteResult result) {
+        return io.balsa.wire.v1.DeleteResult.newBuilder()
+                .setDeleted(result.deleted())
+                .addAllPrevious(pairs(result.previous()))
+                .build();
+    }
+
+    private static GetResult get(RangeResult result) {
+        var answer = GetResult.newBuilder();
+        result.pairs().stream().findFirst().ifPresent(found -> answer.setPair(pair(found)));
+        return answer.build();
+    }
+
+    private static CompareAndSetResult compareAndSet(TxnResult result) {
+        var answer = CompareAndSetResult.newBuilder().setSucceeded(result.succeeded());
+        for (KvResult inner : result.results()) {
+            if (inner instanceof RangeResult found) {
+                found.pairs().stream().findFirst().ifPresent(it -> answer.setActual(pair(it)));
+            }
+        }
+        return answer.build();
+    }
+
+    private static io.balsa.wire.v1.RangeResult range(RangeResult result) {
+        return io.balsa.wire.v1.RangeResult.newBuilder()
+                .addAllPairs(pairs(result.pairs()))
+                .setMore(result.more())
+                .setCount(result.count())
+                .build();
+    }
+
+    private static HistoryResult history(RangeResult result) {
+        return HistoryResult.newBuilder()
+                .addAllChanges(pairs(result.pairs()))
+                .setMore(result.more())
+                .build();
+    }
+
+    private static List<Pair> pairs(List<KeyValue> pairs) {
+        return pairs.stream().map(KvResponses::pair).toList();
+    }
+
+    private static Pair pair(KeyValue pair) {
+        return Pair.newBuilder()
+                .setKey(string(pair.key()))
+                .setValue(string(pair.value()))
+                .setCreateRevision(pair.createRevision())
+                .setModRevision(pair.modRevision())
+                .setVersion(pair.version())
+                .setLease(pair.lease())
+                .build();
+    }
+}

@@ -1,0 +1,28 @@
+package io.balsa.server.api.admin;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.server.Address;
+import io.balsa.wire.v1.MemberAddress;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The addresses of members, for answers.
+///
+/// @param cluster the name of the cluster
+/// @param clientAddresses returns a member's client address, if this member knows it; called for
+///   each answer
+public record MemberAddressLookup(
+        String cluster, Function<MemberId, Optional<Address>> clientAddresses) {
+    MemberAddress of(MemberId member, Membership membership) {
+        var contact =
+                MemberAddress.newBuilder()
+                        .setId(member.value())
+                        .setPeerAddress(membership.addresses().getOrDefault(member, ""));
+        clientAddresses
+                .apply(member)
+                .ifPresent(client -> contact.setClientAddress(client.toString()));
+        return contact.build();
+    }
+}

@@ -1,0 +1,73 @@
+package io.balsa.server.api.admin;
+
+import io.balsa.raft.node.Subscription;
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.store.GroupAdministration;
+import io.balsa.wire.v1.MemberStatus;
+import io.grpc.StatusException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Sends the member's status to one client until the client leaves. Nothing is queued for a slow
+/// client: it gets the latest status when it is ready.
+final class StatusWatcher {
+    private final ServerStream<MemberStatus> client;
+    private final Consumer<StatusWatcher> onEnd;
+
+    // Protected by the lock of this object, because only one thread at a time may answer a call.
+    private @Nullable Subscription subscription;
+    private boolean isOver;
+    private boolean isBehind;
+
+    /// @param onEnd told when the client has left
+    StatusWatcher(ServerStream<MemberStatus> client, Consumer<StatusWatcher> onEnd) {
+        this.client = client;
+        this.onEnd = onEnd;
+    }
+
+    void follow(GroupAdministration group, Supplier<MemberStatus> latest) {
+        client.onCancel(this::end);
+        client.onReady(() -> catchUp(latest));
+        show(latest);
+        var begun = group.watch(_ -> show(latest));
+        synchronized (this) {
+            subscription = begun;
+            if (isOver) {
+                begun.close();
+            }
+        }
+    }
+
+    private synchronized void catchUp(Supplier<MemberStatus> latest) {
+        if (isBehind) {
+            show(latest);
+        }
+    }
+
+    private synchronized void show(Supplier<MemberStatus> latest) {
+        if (!isOver) {
+            isBehind = !client.isReady();
+            if (!isBehind) {
+                client.send(latest.get());
+            }
+        }
+    }
+
+    synchronized void fail(StatusException reason) {
+        if (!isOver) {
+            end();
+            client.fail(reason);
+        }
+    }
+
+    private synchronized void end() {
+        isOver = true;
+        onEnd.accept(this);
+        if (subscription != null) {
+            subscription.close();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.balsa.server.api.admin.audit;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/// The latest lines of the audit log, in memory. There are none while the log is off
+/// (`logging.audit`). Several members in one process share them, as they share the log.
+public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+    /// Older lines are only in the log.
+    static final int LINES_MAX = 1_000;
+
+    private final Deque<Line> lines = new ArrayDeque<>();
+
+    /// @param text who, from where, what, and whether it was allowed
+    record Line(long millis, String text) {}
+
+    private RecentAuditLines() {}
+
+    /// Remembers lines from now on. Without Logback there are none.
+    public static RecentAuditLines attached() {
+        var recent = new RecentAuditLines();
+        if (LoggerFactory.getLogger("audit") instanceof Logger log) {
+            recent.setContext(log.getLoggerContext());
+            recent.start();
+            log.addAppender(recent);
+        }
+        return recent;
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        synchronized (lines) {
+            lines.addFirst(new Line(event.getTimeStamp(), event.getFormattedMessage()));
+            if (lines.size() > LINES_MAX) {
+                lines.removeLast();
+            }
+        }
+    }
+
+    /// The newest first.
+    List<Line> newest() {
+        synchronized (lines) {
+            return List.copyOf(lines);
+        }
+    }
+
+    /// Does the member write an audit log?
+    static boolean isOn() {
+        return LoggerFactory.getLogger("audit").isInfoEnabled();
+    }
+
+    @Override
+    public void close() {
+        if (LoggerFactory.getLogger("audit") instanceof Logger log) {
+            log.detachAppender(this);
+        }
+        stop();
+    }
+}

@@ -1,0 +1,84 @@
+package io.balsa.server.api.admin.health;
+
+import io.balsa.raft.core.DiskState;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.health.ApplyProbe;
+import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/// `GET /health`: do the apply thread and the disk work? 503 if not. Says nothing about the group,
+/// except in the field `health`, which etcd's clients read: it is `false` without a leader, and
+/// during an alarm that `?exclude=` does not name.
+///
+/// A full disk or store is reported with 200, because a restart would not make room.
+final class HealthRoute implements HttpHandler {
+    private final ReplicatedStore store;
+    private final DiskProbe disk;
+    private final ApplyProbe apply;
+
+    HealthRoute(ReplicatedStore store, DiskProbe disk, ApplyProbe apply) {
+        this.apply = apply;
+        this.store = store;
+        this.disk = disk;
+    }
+
+    /// What is wrong with the disk, or nothing.
+    CompletionStage<Optional<String>> problem() {
+        return disk.problem()
+                .thenApply(probed ->
+                        store.state().disk() == DiskState.STALLED
+                                ? Optional.of("the disk does not answer: a write to the log hangs")
+                                : probed);
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        var isLocal = request.parameter("serializable").orElse("").equals("true");
+        var excluded = List.of(request.parameter("exclude").orElse("").split(","));
+        return problem()
+                .thenCombineAsync(
+                        apply.problem(),
+                        (ofDisk, ofApply) -> form(ofDisk.or(() -> ofApply), isLocal, excluded),
+                        request.connection().eventLoop());
+    }
+
+    private String reason(boolean isLocal, List<String> excluded) {
+        if (!store.divergedFrom().isEmpty() && !excluded.contains("CORRUPT")) {
+            return "ALARM CORRUPT";
+        }
+        if (store.isFull() && !excluded.contains("NOSPACE")) {
+            return "ALARM NOSPACE";
+        }
+        var state = store.state();
+        if (NotAMember.isOut(state)) {
+            return "REMOVED FROM THE GROUP";
+        }
+        return isLocal || state.leader() != null ? "" : "RAFT NO LEADER";
+    }
+
+    private HttpResponse form(Optional<String> problem, boolean isLocal, List<String> excluded) {
+        var now = store.state();
+        var reason = problem.orElseGet(() -> reason(isLocal, excluded));
+        return Json.response(
+                problem.isEmpty() ? 200 : 503,
+                body -> {
+                    body.put("health", Boolean.toString(reason.isEmpty()));
+                    body.put("reason", reason);
+                    body.put("status", problem.isEmpty() ? "healthy" : "unhealthy");
+                    body.put("node_id", now.member().value());
+                    if (now.disk() != DiskState.WRITABLE) {
+                        body.put("disk", now.disk().name().toLowerCase(Locale.ROOT));
+                    }
+                    problem.ifPresent(words -> body.put("error", words));
+                });
+    }
+}

@@ -1,0 +1,155 @@
+package io.balsa.server.api.binding;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import com.google.protobuf.WireFormat;
+
+import io.balsa.server.net.CallErrorInterceptor;
+import io.grpc.KnownLength;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.Marshaller;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.grpc.StatusException;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/// A protobuf message from a client, not yet decoded.
+///
+/// What decoding costs depends on the number of fields, not on their size: a megabyte is one value
+/// or half a million empty messages. So the fields are counted first, which stops at a limit.
+public final class EncodedRequest<Q> {
+    /// A message with so many fields is decoded within microseconds.
+    private static final int CHEAP_FIELDS_MAX = 256;
+
+    /// A transaction with 10,000 operations has fewer.
+    private static final int FIELDS_MAX = 200_000;
+
+    /// So many bytes of packed numbers count as a field.
+    private static final int PACKED_BYTES = 256;
+
+    /// Deeper messages are refused by the parser.
+    private static final int DEPTH_MAX = 100;
+
+    private final Type<Q> type;
+    private final byte[] bytes;
+
+    private EncodedRequest(Type<Q> type, byte[] bytes) {
+        this.type = type;
+        this.bytes = bytes;
+    }
+
+    /// The requests of one method.
+    record Type<Q>(
+            String method,
+            Descriptor descriptor,
+            Parser<? extends Message> parser,
+            Class<Q> javaType)
+            implements Marshaller<EncodedRequest<Q>> {
+
+        /// @throws IllegalArgumentException if the requests of the method are not protobuf messages
+        static <Q> Type<Q> of(MethodDescriptor<Q, ?> method) {
+            if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests
+                    && requests.getMessagePrototype() instanceof Message empty) {
+                return new Type<>(
+                        method.getFullMethodName(),
+                        empty.getDescriptorForType(),
+                        DiscardUnknownFieldsParser.wrap(empty.getParserForType()),
+                        requests.getMessageClass());
+            }
+            throw new IllegalArgumentException(
+                    method.getFullMethodName() + " does not use protobuf");
+        }
+
+        @Override
+        public InputStream stream(EncodedRequest<Q> request) {
+            return new ByteArrayInputStream(request.bytes);
+        }
+
+        @Override
+        public EncodedRequest<Q> parse(InputStream stream) {
+            try {
+                if (stream instanceof KnownLength) {
+                    var bytes = new byte[stream.available()];
+                    stream.readNBytes(bytes, 0, bytes.length);
+                    return new EncodedRequest<>(this, bytes);
+                }
+                return new EncodedRequest<>(this, stream.readAllBytes());
+            } catch (IOException broken) {
+                throw CallErrorInterceptor.malformed(method, broken).asRuntimeException();
+            }
+        }
+    }
+
+    /// Its bytes.
+    public int size() {
+        return bytes.length;
+    }
+
+    /// Can an event loop decode it?
+    public boolean isCheap() {
+        try {
+            return hasAtMost(CHEAP_FIELDS_MAX);
+        } catch (IOException malformed) {
+            return true; // Decoding ends at the same place.
+        }
+    }
+
+    /// The message, without its unknown fields.
+    ///
+    /// @throws StatusException if it is malformed, or has too many fields
+    public Q decode() throws StatusException {
+        try {
+            if (!hasAtMost(FIELDS_MAX)) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("etcdserver: request is too large")
+                        .asException();
+            }
+            return type.javaType.cast(type.parser.parseFrom(bytes));
+        } catch (IOException broken) {
+            throw CallErrorInterceptor.malformed(type.method, broken).asException();
+        }
+    }
+
+    private boolean hasAtMost(int fields) throws IOException {
+        // A field has at least two bytes.
+        return bytes.length <= 2 * CHEAP_FIELDS_MAX
+                || fieldsLeft(CodedInputStream.newInstance(bytes), type.descriptor, fields, 0) >= 0;
+    }
+
+    /// Subtracts the fields of a message from `allowed`, until that is negative.
+    private static int fieldsLeft(CodedInputStream in, Descriptor type, int allowed, int depth)
+            throws IOException {
+        var left = allowed;
+        for (var tag = in.readTag(); tag != 0 && --left >= 0; tag = in.readTag()) {
+            var wireType = WireFormat.getTagWireType(tag);
+            var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            if (wireType == WireFormat.WIRETYPE_START_GROUP
+                    || wireType == WireFormat.WIRETYPE_END_GROUP) {
+                throw new InvalidProtocolBufferException("proto3 has no groups");
+            }
+            if (wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED || field == null) {
+                in.skipField(tag);
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE && depth < DEPTH_MAX) {
+                var outer = in.pushLimit(in.readRawVarint32());
+                left = fieldsLeft(in, field.getMessageType(), left, depth + 1);
+                in.popLimit(outer);
+            } else {
+                var length = in.readRawVarint32();
+                in.skipRawBytes(length);
+                left -= field.isPackable() ? length / PACKED_BYTES : 0;
+            }
+            if (left < 0) {
+                break;
+            }
+        }
+        return left;
+    }
+}

@@ -1,0 +1,190 @@
+package io.balsa.server.api.binding;
+
+import io.balsa.server.net.Credentials;
+import io.balsa.server.net.EventLoops;
+import io.balsa.server.net.RequestMemory;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.Endpoint;
+import io.balsa.server.service.pipeline.Endpoints;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// A gRPC service whose methods are served by the [Pipeline]. Add all methods before the first
+/// call.
+public final class GrpcService implements BindableService {
+    private final Pipeline pipeline;
+    private final ServiceDescriptor generated;
+    private final Function<Throwable, StatusException> errors;
+    private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
+
+    /// @param errors converts a failure for the clients of this service
+    public GrpcService(
+            Pipeline pipeline,
+            ServiceDescriptor generated,
+            Function<Throwable, StatusException> errors) {
+        this.pipeline = pipeline;
+        this.generated = generated;
+        this.errors = errors;
+    }
+
+    /// Translates a message into a request, or throws if it is invalid.
+    @FunctionalInterface
+    public interface Handler<Q, A> {
+        Request<A> request(Q message) throws Exception;
+    }
+
+    /// The same with something else of the call: its headers, or the stream for its responses.
+    @FunctionalInterface
+    public interface HandlerWith<Q, X, A> {
+        Request<? extends A> request(Q message, X other) throws Exception;
+    }
+
+    /// Adds a method with one request and one response.
+    public <Q, A> GrpcService unary(MethodDescriptor<Q, A> method, Handler<Q, A> handler) {
+        return unaryWithHeaders(method, (message, _) -> handler.request(message));
+    }
+
+    /// The same for a handler that reads headers.
+    public <Q, A> GrpcService unaryWithHeaders(
+            MethodDescriptor<Q, A> method, HandlerWith<Q, Metadata, A> handler) {
+        return add(
+                method,
+                (open, headers) ->
+                        ServerCalls.asyncUnaryCall((message, observer) -> {
+                            var call = open.get();
+                            var stream = new ServerStream<A>(call, observer, errors);
+                            var _ =
+                                    pipeline.serve(
+                                                    call,
+                                                    message.isCheap(),
+                                                    () ->
+                                                            handler.request(
+                                                                    message.decode(), headers))
+                                            .whenComplete((response, failure) -> {
+                                                if (failure == null) {
+                                                    stream.respond(response);
+                                                } else {
+                                                    stream.failLater(failure);
+                                                }
+                                            });
+                        }));
+    }
+
+    /// Adds a method with one request and any number of responses. The request's action completes
+    /// when the stream has begun.
+    public <Q, A> GrpcService serverStreaming(
+            MethodDescriptor<Q, A> method, HandlerWith<Q, ServerStream<A>, Object> handler) {
+        return add(
+                method,
+                (open, _) ->
+                        ServerCalls.asyncServerStreamingCall((message, observer) -> {
+                            var call = open.get();
+                            var stream = new ServerStream<A>(call, observer, errors);
+                            // The port can end a stream, too. Whatever feeds it must then stop.
+                            ((ServerCallStreamObserver<A>) observer)
+                                    .setOnCloseHandler(call::cancel);
+                            var _ =
+                                    pipeline.serve(
+                                                    call,
+                                                    message.isCheap(),
+                                                    () -> handler.request(message.decode(), stream))
+                                            .whenComplete((_, failure) -> {
+                                                if (failure != null) {
+                                                    stream.failLater(failure);
+                                                }
+                                            });
+                        }));
+    }
+
+    /// Adds a method with a response for each request, in order. The first failure ends the stream.
+    ///
+    /// @param waitingMax how many requests of a stream may be in progress before no more are read
+    public <Q, A> GrpcService eachRequest(
+            MethodDescriptor<Q, A> method, int waitingMax, Handler<Q, A> handler) {
+        return add(
+                method,
+                (open, _) ->
+                        ServerCalls.asyncBidiStreamingCall(observer -> {
+                            var call = open.get();
+                            Function<EncodedRequest<Q>, CompletableFuture<A>> serve =
+                                    message ->
+                                            pipeline.serve(
+                                                    call,
+                                                    message.isCheap(),
+                                                    () -> handler.request(message.decode()));
+                            return new RequestStream<>(
+                                    call,
+                                    (ServerCallStreamObserver<A>) observer,
+                                    serve,
+                                    waitingMax,
+                                    errors);
+                        }));
+    }
+
+    /// Adds a method that manages its own stream. Its listener passes each message to
+    /// [Pipeline#serve].
+    public <Q, A> GrpcService stream(
+            MethodDescriptor<Q, A> method,
+            BiFunction<
+                            Call,
+                            ServerCall<EncodedRequest<Q>, A>,
+                            ServerCall.Listener<EncodedRequest<Q>>>
+                    listener) {
+        return add(method, (open, _) -> (grpc, _) -> listener.apply(open.get(), grpc));
+    }
+
+    /// @param handlers creates the handler of a call, from a way to open it and from its headers
+    private <Q, A> GrpcService add(
+            MethodDescriptor<Q, A> method,
+            BiFunction<Supplier<Call>, Metadata, ServerCallHandler<EncodedRequest<Q>, A>>
+                    handlers) {
+        var endpoint = Endpoints.named(method.getFullMethodName());
+        var encoded =
+                method.toBuilder(EncodedRequest.Type.of(method), method.getResponseMarshaller())
+                        .build();
+        ServerCallHandler<EncodedRequest<Q>, A> handler =
+                (grpc, headers) -> {
+                    var credentials = Credentials.of(headers, grpc.getAttributes());
+                    return handlers.apply(() -> open(endpoint, credentials), headers)
+                            .startCall(grpc, headers);
+                };
+        methods.add(ServerMethodDefinition.create(encoded, handler));
+        return this;
+    }
+
+    private Call open(Endpoint endpoint, Credentials credentials) {
+        return pipeline.open(
+                endpoint,
+                new Call.Transport(
+                        credentials, RequestMemory.KEY.get(), EventLoops.current(), true));
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        var descriptor =
+                ServiceDescriptor.newBuilder(generated.getName())
+                        .setSchemaDescriptor(generated.getSchemaDescriptor());
+        methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
+        var service = ServerServiceDefinition.builder(descriptor.build());
+        methods.forEach(service::addMethod);
+        return service.build();
+    }
+}

@@ -1,0 +1,132 @@
+package io.balsa.server.api.binding;
+
+import io.balsa.server.net.Credentials;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.Endpoint;
+import io.balsa.server.service.pipeline.Endpoints;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/// Adds HTTP routes that are served by the [Pipeline].
+///
+/// @param errors formats the failures of one family of routes
+public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) {
+    /// A larger body is parsed by a worker.
+    private static final int CHEAP_BODY_BYTES_MAX = 4 << 10;
+
+    /// Translates an HTTP request into a request of the pipeline.
+    @FunctionalInterface
+    public interface Route {
+        Request<HttpResponse> request(HttpRequest http) throws BadRequest;
+    }
+
+    /// Formats a failure.
+    @FunctionalInterface
+    public interface ErrorFormat {
+        /// `{"error":"…"}`.
+        ErrorFormat PLAIN =
+                (status, failure) ->
+                        HttpResponse.error(status, String.valueOf(failure.getMessage()));
+
+        /// The response to a request that has failed.
+        ///
+        /// @param status the usual HTTP status for it
+        HttpResponse of(int status, RequestFailure failure);
+    }
+
+    /// For routes with [ErrorFormat#PLAIN].
+    public HttpApi(HttpRoutes routes, Pipeline pipeline) {
+        this(routes, pipeline, ErrorFormat.PLAIN);
+    }
+
+    /// The same API, for routes with another format of errors.
+    public HttpApi withErrors(ErrorFormat other) {
+        return new HttpApi(routes, pipeline, other);
+    }
+
+    /// Adds a route.
+    ///
+    /// @throws IllegalStateException if it is not in [Endpoints]
+    public HttpApi on(HttpMethod method, String pattern, Route route) {
+        var endpoint = Endpoints.named(method + " " + pattern);
+        routes.on(method, pattern, http -> serve(endpoint, route, http));
+        return this;
+    }
+
+    /// Adds a route that needs no more than its endpoint declares. The handler is the action of its
+    /// requests.
+    public HttpApi onHandler(HttpMethod method, String pattern, HttpHandler handler) {
+        return on(
+                method,
+                pattern,
+                http -> Request.of(_ -> handler.handle(http).toCompletableFuture()));
+    }
+
+    private CompletionStage<HttpResponse> serve(Endpoint endpoint, Route route, HttpRequest http) {
+        var connection = http.connection();
+        var call =
+                pipeline.open(
+                        endpoint,
+                        new Call.Transport(
+                                Credentials.of(http),
+                                connection.stayOpen()::test,
+                                connection.eventLoop(),
+                                false));
+        var _ = connection.lost().thenRun(call::cancel);
+        var isCheap = http.body().remaining() <= CHEAP_BODY_BYTES_MAX;
+        return pipeline.serve(call, isCheap, () -> decode(route, http))
+                .exceptionally(this::response);
+    }
+
+    private static Request<HttpResponse> decode(Route route, HttpRequest http)
+            throws RequestFailure {
+        try {
+            return route.request(http);
+        } catch (BadRequest wrong) {
+            throw RequestFailure.invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /// Proxies and libraries must recognize a refusal of the caller, so it looks the same in all
+    /// families.
+    private HttpResponse response(Throwable failure) {
+        if (!(FailureCauses.of(failure) instanceof RequestFailure known)) {
+            throw new CompletionException(FailureCauses.of(failure));
+        }
+        var status = status(known.category());
+        return switch (known.category()) {
+            case UNAUTHENTICATED ->
+                    ErrorFormat.PLAIN.of(status, known).with("www-authenticate", "Bearer");
+            case PERMISSION_DENIED -> ErrorFormat.PLAIN.of(status, known);
+            default -> errors.of(status, known);
+        };
+    }
+
+    private static int status(FailureCategory category) {
+        return switch (category) {
+            case INVALID, OUT_OF_RANGE -> 400;
+            case UNAUTHENTICATED -> 401;
+            case PERMISSION_DENIED -> 403;
+            case NOT_FOUND, UNKNOWN_MEMBER -> 404;
+            case CONFLICT, SESSION_LOST, ALREADY_FOUNDED, REFUSED -> 409;
+            case TOO_LARGE -> 413;
+            case OVERLOADED -> 429;
+            case UNREADABLE_COMMAND -> 500;
+            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, STOPPED -> 503;
+            case LEADER_LOST, TIMED_OUT -> 504;
+            case DISK_FULL, STORE_FULL -> 507;
+        };
+    }
+}

@@ -1,0 +1,163 @@
+package io.balsa.server.api.binding;
+
+import io.balsa.server.net.RequestMemory;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.RequestFailure;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// Responds to each request of a stream, in order. The first failure ends the stream.
+///
+/// It reads on while earlier requests are in progress. What it holds is bounded: it stops reading
+/// while too many wait, and all of them count as [RequestMemory].
+final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
+    /// What every stream may keep.
+    private static final int FREE_BYTES = 2 << 10;
+
+    private static final int RESERVED_STEP_BYTES = 16 << 10;
+
+    /// The approximate memory of a request in progress: this much, and some more for each byte of
+    /// its message.
+    private static final int REQUEST_BYTES = 600;
+
+    private static final int BYTES_PER_BYTE = Long.BYTES;
+
+    private final RequestMemory memory;
+    private final ServerCallStreamObserver<A> client;
+    private final Function<EncodedRequest<Q>, CompletableFuture<A>> service;
+    private final int waitingMax;
+    private final Function<Throwable, StatusException> errors;
+
+    // Protected by the lock of this object.
+    private final Queue<Waiting<A>> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private long reservedBytes;
+    private boolean isRequestPaused;
+    private boolean isHalfClosed;
+    private boolean isOver;
+
+    private record Waiting<A>(long bytes, CompletableFuture<A> result) {}
+
+    RequestStream(
+            Call call,
+            ServerCallStreamObserver<A> client,
+            Function<EncodedRequest<Q>, CompletableFuture<A>> service,
+            int waitingMax,
+            Function<Throwable, StatusException> errors) {
+        this.memory = call.memory();
+        this.client = client;
+        this.service = service;
+        this.waitingMax = waitingMax;
+        this.errors = errors;
+        client.disableAutoRequest();
+        client.setOnCancelHandler(call::cancel);
+        call.onCancel(this::end);
+        client.setOnReadyHandler(this::answerAll);
+        client.request(1);
+    }
+
+    @Override
+    public void onNext(EncodedRequest<Q> request) {
+        var bytes = REQUEST_BYTES + (long) BYTES_PER_BYTE * request.size();
+        if (!reserve(bytes)) {
+            end();
+            client.onError(errors.apply(noRoom()));
+            return;
+        }
+        var result = service.apply(request);
+        synchronized (this) {
+            waiting.add(new Waiting<>(bytes, result));
+            isRequestPaused = waiting.size() >= waitingMax;
+            if (!isRequestPaused) {
+                client.request(1);
+            }
+        }
+        var _ = result.whenComplete((_, _) -> answerAll());
+    }
+
+    private static RequestFailure noRoom() {
+        return RequestFailure.refused(
+                FailureCategory.OVERLOADED,
+                "too many requests of streams wait for their answers, or for their clients to read"
+                        + " these: send fewer at a time, or ask another member");
+    }
+
+    /// Makes room for another request until its answer is sent. A client may send many, and never
+    /// read their answers.
+    private synchronized boolean reserve(long bytes) {
+        waitingBytes += bytes;
+        if (waitingBytes <= FREE_BYTES + reservedBytes) {
+            return true;
+        }
+        reservedBytes = waitingBytes + RESERVED_STEP_BYTES;
+        return memory.stayOpen(reservedBytes);
+    }
+
+    private void release(long bytes) {
+        waitingBytes -= bytes;
+        if (waitingBytes == 0 && reservedBytes > 0) {
+            reservedBytes = 0;
+            memory.stayOpen(0);
+        }
+    }
+
+    /// Sends all answers that are known, up to the first that is not.
+    private synchronized void answerAll() {
+        while (!isOver && client.isReady()) {
+            var next = waiting.peek();
+            if (next == null || !next.result().isDone()) {
+                break;
+            }
+            waiting.remove();
+            release(next.bytes());
+            send(next);
+        }
+        if (isOver) {
+            return;
+        }
+        if (isRequestPaused && waiting.size() <= waitingMax / 2) {
+            isRequestPaused = false;
+            client.request(1);
+        }
+        if (isHalfClosed && waiting.isEmpty()) {
+            isOver = true;
+            client.onCompleted();
+        }
+    }
+
+    private void send(Waiting<A> next) {
+        try {
+            client.onNext(next.result().join());
+        } catch (RuntimeException failure) {
+            end();
+            client.onError(errors.apply(failure));
+        }
+    }
+
+    private synchronized void end() {
+        isOver = true;
+        waiting.clear();
+    }
+
+    @Override
+    public void onError(@Nullable Throwable cancelled) {
+        end();
+    }
+
+    @Override
+    public void onCompleted() {
+        synchronized (this) {
+            isHalfClosed = true;
+        }
+        answerAll();
+    }
+}

@@ -1,0 +1,22 @@
+package io.balsa.server.api.compat.failover;
+
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.store.RequestFailure;
+
+/// `{"Err":"…"}`, or `{"Ok":…}` for success. The text says whether the request may have been
+/// carried out.
+final class FailoverErrors {
+
+    private FailoverErrors() {}
+
+    static HttpResponse response(int status, RequestFailure failure) {
+        var outcome =
+                switch (failure.outcome()) {
+                    case REFUSED -> "";
+                    case NOT_DONE -> "; it was not done";
+                    case UNKNOWN -> "; it may have been done";
+                };
+        return Json.response(status, body -> body.put("Err", failure.getMessage() + outcome));
+    }
+}

@@ -1,0 +1,42 @@
+package io.balsa.server.api.compat.failover;
+
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+
+/// `POST /kv/read` with `{"key":"a"}` is answered with `{"Ok":{"value":…}}`: null if there is none,
+/// and `value_base64` if it is not text. A local read, which may be out of date.
+record FailoverRead(StoreRequests requests) implements HttpApi.Route {
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var fields = Json.fields(request.body());
+        var key = fields.bytes("key");
+        fields.finish();
+        return requests.read(RangeQuery.of(KeyRange.of(key)), Consistency.LOCAL)
+                .map(answer -> form(answer.result()));
+    }
+
+    private static HttpResponse form(KvResult result) {
+        var pairs = ((RangeResult) result).pairs();
+        return Json.response(
+                200,
+                body -> {
+                    var ok = body.putObject("Ok");
+                    if (pairs.isEmpty()) {
+                        ok.putNull("value");
+                    } else {
+                        Json.put(ok, "value", pairs.getFirst().value());
+                    }
+                });
+    }
+}

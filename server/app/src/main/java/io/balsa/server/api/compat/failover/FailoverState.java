@@ -1,0 +1,109 @@
+package io.balsa.server.api.compat.failover;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.net.http.LocalMember;
+import io.balsa.server.net.http.RoleNames;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreAnswer;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/// `GET /state`: the state of this member, its group and its store. Works without a leader.
+///
+/// `kv` contains the first pairs that are text, as many as fit, if the client may read all keys and
+/// the member has caught up since it started. `kv_truncated` says whether there are more.
+record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi.Route {
+    private static final int PAIRS_MAX = 1_000;
+    private static final int PAIR_BYTES_MAX = 1 << 20;
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) {
+        return Request.of(call ->
+                        store.ask(
+                                kv -> first(kv, mayReadAll(kv, call) ? PAIRS_MAX : 0),
+                                Consistency.LOCAL))
+                .map(this::form, range -> new StoreAnswer(EntryId.NONE, range).isSmall());
+    }
+
+    /// The route is public, so the pipeline has not waited for this member to catch up.
+    private boolean mayReadAll(KvStore replica, Caller caller) {
+        return store.hasCaughtUp()
+                && replica.authorization().checkRead(caller.principal(), KeyRange.ALL) == null;
+    }
+
+    private static RangeResult first(KvStore store, int pairsMax) {
+        var first = new ArrayList<KeyValue>();
+        var bytes = new long[1];
+        store.scan(
+                KeyRange.ALL,
+                pair -> {
+                    bytes[0] += pair.bytes();
+                    return first.size() < pairsMax && bytes[0] <= PAIR_BYTES_MAX && first.add(pair);
+                });
+        var count = store.extent().keys();
+        return new RangeResult(store.revision(), first, first.size() < count, count);
+    }
+
+    private HttpResponse form(RangeResult range) {
+        var state = store.state();
+        return Json.response(
+                200,
+                body -> {
+                    describe(state, body);
+                    body.put("revision", range.revision());
+                    var complete = describe(range.pairs(), body.putObject("kv"));
+                    body.put("kv_truncated", range.more() || !complete);
+                });
+    }
+
+    private void describe(RaftState state, ObjectNode body) {
+        var leader = state.leader();
+        body.put("node_id", self.id().value())
+                .put("cluster", self.cluster())
+                .put("public_addr", self.peerAddress().toString())
+                .put("client_addr", self.clientAddress().get().toString())
+                .put("role", RoleNames.name(state))
+                .put("current_leader", leader == null ? null : leader.value())
+                .put("current_term", state.term())
+                .put("last_log_index", state.lastEntry().index())
+                .put("commit_index", state.commitIndex())
+                .put("last_applied_index", state.appliedIndex());
+        addAll(body.putArray("voters"), state.membership().voters());
+        addAll(body.putArray("learners"), state.membership().learners());
+    }
+
+    private static void addAll(ArrayNode array, Collection<MemberId> members) {
+        members.forEach(member -> array.add(member.value()));
+    }
+
+    /// Are all of them text and included?
+    private static boolean describe(List<KeyValue> pairs, ObjectNode body) {
+        var isComplete = true;
+        for (var pair : pairs) {
+            if (pair.key().isText() && pair.value().isText()) {
+                body.put(pair.key().text(), pair.value().text());
+            } else {
+                isComplete = false;
+            }
+        }
+        return isComplete;
+    }
+}

@@ -1,0 +1,56 @@
+package io.balsa.server.api.compat.openraft;
+
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.RequestFailure;
+
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/// `{"Err":{…}}` with status 200 for everything that the group answers. Only requests that cannot
+/// be parsed get 400, with plain text.
+record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat {
+    @Override
+    public HttpResponse of(int status, RequestFailure failure) {
+        if (status == 400) {
+            return HttpResponse.text(400, String.valueOf(failure.getMessage()));
+        }
+        return switch (failure.category()) {
+            case NO_LEADER, NOT_LEADER -> forward(failure);
+            default -> named(word(failure.category()), failure);
+        };
+    }
+
+    /// The form in which clients of this family expect the leader.
+    private HttpResponse forward(RequestFailure failure) {
+        return Json.response(
+                200,
+                body -> {
+                    var forward = body.putObject("Err").putObject("ForwardToLeader");
+                    OpenraftJson.fillForward(forward, state.get(), failure.leader());
+                    forward.put("message", failure.getMessage());
+                });
+    }
+
+    private static HttpResponse named(String word, RequestFailure failure) {
+        return Json.response(
+                200,
+                body ->
+                        body.putObject("Err")
+                                .putObject(word)
+                                .put("message", failure.getMessage())
+                                .put("may_have_happened", failure.mayHaveHappened()));
+    }
+
+    /// Turns `LEADER_LOST` into `LeaderLost`.
+    private static String word(FailureCategory category) {
+        var word = new StringBuilder();
+        for (var part : category.name().split("_", -1)) {
+            word.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
+        }
+        return word.toString();
+    }
+}

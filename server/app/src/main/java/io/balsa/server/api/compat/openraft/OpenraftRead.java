@@ -1,0 +1,75 @@
+package io.balsa.server.api.compat.openraft;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+
+/// Reads the key in the body: `"foo"`. A value that is not text is returned in Base64, in a field
+/// whose name ends with `_base64`.
+record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
+        implements HttpApi.Route {
+
+    /// The form of the value in the answer.
+    enum Form {
+        /// `{"Ok":"bar"}`, or an empty text if there is no value.
+        TEXT {
+            @Override
+            void fill(ObjectNode body, @Nullable KeyValue pair) {
+                Json.put(body, "Ok", pair == null ? Bytes.EMPTY : pair.value());
+            }
+        },
+        /// `{"Ok":{"value":{"value":"bar","version":7}}}`, or null if there is no value.
+        VERSIONED {
+            @Override
+            void fill(ObjectNode body, @Nullable KeyValue pair) {
+                var ok = body.putObject("Ok");
+                if (pair == null) {
+                    ok.putNull("value");
+                } else {
+                    var value = ok.putObject("value");
+                    Json.put(value, "value", pair.value());
+                    value.put("version", pair.modRevision());
+                }
+            }
+        };
+
+        abstract void fill(ObjectNode body, @Nullable KeyValue pair);
+    }
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        return requests.read(RangeQuery.of(KeyRange.of(key(request.body()))), consistency)
+                .map(found -> answer(found.result()));
+    }
+
+    private static Bytes key(ByteBuffer body) throws BadRequest {
+        var key = Json.value(body);
+        if (!key.isTextual()) {
+            throw new BadRequest("the body is the key as a JSON text, as in \"foo\"");
+        }
+        return Json.bytes(key, "key");
+    }
+
+    private HttpResponse answer(KvResult result) {
+        var pairs = ((RangeResult) result).pairs();
+        return Json.response(
+                200, body -> form.fill(body, pairs.isEmpty() ? null : pairs.getFirst()));
+    }
+}

@@ -1,0 +1,91 @@
+package io.balsa.server.api.compat.openraft;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.kv.store.Compare;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.kv.store.Operation;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.net.http.JsonFields;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.StoreAnswer;
+
+import java.util.List;
+
+/// `POST /write`:
+///
+///     {"Set":{"key":"foo","value":"bar"}}
+///     {"CompareAndSet":{"key":"foo","expected_version":7,"value":"baz"}}
+///
+/// A version is the revision of the write that set the value; 0 if there is none. If the expected
+/// version is wrong, nothing changes, and the answer contains null.
+record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
+
+    private static final int SMALL_CHARACTERS_MAX = 16 << 10;
+
+    private record Wanted(Operation command, String value) {}
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var wanted = wanted(request);
+        // The response repeats the value.
+        return requests.write(wanted.command, null)
+                .map(
+                        answer -> form(answer, wanted.value),
+                        answer ->
+                                answer.isSmall() && wanted.value.length() <= SMALL_CHARACTERS_MAX);
+    }
+
+    private static Wanted wanted(HttpRequest request) throws BadRequest {
+        var fields = Json.fields(request.body());
+        var isSet = fields.has("Set");
+        var name = isSet ? "Set" : "CompareAndSet";
+        if (!(fields.node(name) instanceof ObjectNode inner)) {
+            throw new BadRequest("\"%s\" holds an object with key and value".formatted(name));
+        }
+        fields.finish();
+        return isSet ? set(new JsonFields(inner)) : compareAndSet(new JsonFields(inner));
+    }
+
+    private static Wanted set(JsonFields fields) throws BadRequest {
+        var key = fields.bytes("key");
+        var value = fields.bytes("value");
+        fields.finish();
+        return new Wanted(new Operation.Put(key, value, false), value.text());
+    }
+
+    private static Wanted compareAndSet(JsonFields fields) throws BadRequest {
+        var key = fields.bytes("key");
+        var value = fields.bytes("value");
+        var expected = Compare.unchangedSince(key, fields.number("expected_version"));
+        fields.finish();
+        return new Wanted(Operation.Txn.compareAndSet(List.of(expected), key, value), value.text());
+    }
+
+    private HttpResponse form(StoreAnswer answer, String value) {
+        return Json.response(
+                200,
+                body -> {
+                    var ok = body.putObject("Ok");
+                    OpenraftJson.putEntry(ok, "log_id", answer.at(), requests.store().state());
+                    fill(ok.putObject("data"), answer.result(), value);
+                    ok.putNull("membership");
+                });
+    }
+
+    private static void fill(ObjectNode data, KvResult result, String value) {
+        if (!(result instanceof TxnResult txn)) {
+            data.put("value", value).put("version", result.revision());
+        } else if (txn.succeeded()) {
+            data.putObject("value").put("value", value).put("version", result.revision());
+        } else {
+            data.putNull("value");
+        }
+    }
+}

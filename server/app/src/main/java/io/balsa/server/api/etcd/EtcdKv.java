@@ -1,0 +1,96 @@
+package io.balsa.server.api.etcd;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.KvResult.DeleteResult;
+import io.balsa.kv.store.KvResult.PutResult;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.CompactionResponse;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.DeleteRangeResponse;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.PutResponse;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RangeResponse;
+import io.balsa.wire.etcd.RangeStreamResponse;
+import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.etcd.TxnResponse;
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.StatusException;
+
+/// etcd's key-value service. Clients can make their writes idempotent: see [SessionHeader].
+public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
+
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, KVGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(KVGrpc.getRangeMethod(), this::range)
+                .serverStreaming(KVGrpc.getRangeStreamMethod(), this::rangeStream)
+                .unaryWithHeaders(KVGrpc.getPutMethod(), this::put)
+                .unaryWithHeaders(KVGrpc.getDeleteRangeMethod(), this::deleteRange)
+                .unaryWithHeaders(KVGrpc.getTxnMethod(), this::txn)
+                .unary(KVGrpc.getCompactMethod(), this::compact);
+    }
+
+    private Request<RangeResponse> range(RangeRequest request) throws StatusException {
+        return requests.read(EtcdRequests.range(request), EtcdRequests.consistency(request))
+                .map(answer ->
+                        EtcdResponses.range(headers.of(answer), (RangeResult) answer.result()));
+    }
+
+    private Request<RangeStream> rangeStream(
+            RangeRequest request, ServerStream<RangeStreamResponse> client) throws StatusException {
+        var query = EtcdRequests.stream(request);
+        var consistency = EtcdRequests.consistency(request);
+        return requests.read(query, consistency)
+                .costing(Work.WAITING, 1)
+                .doing(call -> {
+                    var stream =
+                            new RangeStream(
+                                    (piece, how) -> call.run(requests.read(piece, how)),
+                                    headers,
+                                    query,
+                                    client);
+                    stream.start(consistency);
+                    return completedFuture(stream);
+                });
+    }
+
+    private Request<PutResponse> put(PutRequest request, Metadata metadata) throws StatusException {
+        return requests.write(EtcdRequests.put(request), SessionHeader.number(metadata))
+                .map(answer -> EtcdResponses.put(headers.of(answer), (PutResult) answer.result()));
+    }
+
+    private Request<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Metadata metadata)
+            throws StatusException {
+        return requests.write(EtcdRequests.delete(request), SessionHeader.number(metadata))
+                .map(answer ->
+                        EtcdResponses.delete(headers.of(answer), (DeleteResult) answer.result()));
+    }
+
+    /// A transaction that can never write is a read.
+    private Request<TxnResponse> txn(TxnRequest request, Metadata metadata) throws StatusException {
+        var txn = EtcdRequests.txn(request);
+        var executed =
+                txn.isReadOnly()
+                        ? requests.read(txn, EtcdRequests.consistency(request))
+                        : requests.write(txn, SessionHeader.number(metadata));
+        return executed.map(
+                answer -> EtcdResponses.txn(headers.of(answer), (TxnResult) answer.result()));
+    }
+
+    private Request<CompactionResponse> compact(CompactionRequest request) {
+        return requests.compact(request.getRevision(), request.getPhysical())
+                .map(answer ->
+                        CompactionResponse.newBuilder().setHeader(headers.of(answer)).build());
+    }
+}

@@ -1,0 +1,115 @@
+package io.balsa.server.api.etcd;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrantResponse;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseKeepAliveRequest;
+import io.balsa.wire.etcd.LeaseKeepAliveResponse;
+import io.balsa.wire.etcd.LeaseLeasesResponse;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
+import io.balsa.wire.etcd.LeaseRevokeResponse;
+import io.balsa.wire.etcd.LeaseStatus;
+import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
+import io.balsa.wire.etcd.LeaseTimeToLiveResponse;
+import io.grpc.BindableService;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// etcd's lease service. Its times are in seconds.
+public record EtcdLease(Leases leases, ResponseHeaders headers) {
+    /// Clients renew all their leases with one stream.
+    private static final int RENEWALS_MAX = 4_096;
+
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(pipeline, LeaseGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(LeaseGrpc.getLeaseGrantMethod(), this::grant)
+                .unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke)
+                .eachRequest(LeaseGrpc.getLeaseKeepAliveMethod(), RENEWALS_MAX, this::keepAlive)
+                .unary(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive)
+                .unary(LeaseGrpc.getLeaseLeasesMethod(), _ -> leases.list().mapLarge(this::list));
+    }
+
+    private Request<LeaseGrantResponse> grant(LeaseGrantRequest request) {
+        var id = request.getID() == 0 ? Leases.newId() : request.getID();
+        // Rounded up, so that the lease lives for as long as the response says.
+        var seconds = Math.max(request.getTTL(), seconds(leases.ttlMillisMin() + 999));
+        return leases.grant(id, SECONDS.toMillis(seconds))
+                .map(answer ->
+                        LeaseGrantResponse.newBuilder()
+                                .setHeader(headers.of(answer))
+                                .setID(id)
+                                .setTTL(seconds(ttlMillis(answer)))
+                                .build());
+    }
+
+    private Request<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
+        return leases.revoke(request.getID())
+                .map(answer ->
+                        LeaseRevokeResponse.newBuilder().setHeader(headers.of(answer)).build());
+    }
+
+    private Request<LeaseKeepAliveResponse> keepAlive(LeaseKeepAliveRequest request) {
+        return leases.renew(List.of(request.getID()))
+                .map(answer ->
+                        LeaseKeepAliveResponse.newBuilder()
+                                .setHeader(headers.of(answer))
+                                .setID(request.getID())
+                                .setTTL(renewed(ttlMillis(answer)))
+                                .build());
+    }
+
+    /// 0 says that the lease has expired, which one of less than a second has not.
+    private static long renewed(long ttlMillis) {
+        return ttlMillis > 0 ? Math.max(1, seconds(ttlMillis)) : 0;
+    }
+
+    private Request<LeaseTimeToLiveResponse> timeToLive(LeaseTimeToLiveRequest request) {
+        return leases.status(request.getID(), request.getKeys())
+                .map(
+                        found -> timeToLive(request.getID(), found),
+                        found -> found.value() == null || found.value().isSmall());
+    }
+
+    private LeaseTimeToLiveResponse timeToLive(
+            long id, Leases.Found<Leases.@Nullable Status> found) {
+        var response =
+                LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(headers.of(found.term(), found.revision()))
+                        .setID(id);
+        var lease = found.value();
+        if (lease == null) {
+            return response.setTTL(-1).build();
+        }
+        lease.keys().forEach(key -> response.addKeys(ByteStrings.string(key)));
+        return response.setTTL(seconds(lease.remainingMillis()))
+                .setGrantedTTL(seconds(lease.ttlMillis()))
+                .build();
+    }
+
+    private LeaseLeasesResponse list(Leases.Found<List<Long>> found) {
+        var response =
+                LeaseLeasesResponse.newBuilder()
+                        .setHeader(headers.of(found.term(), found.revision()));
+        found.value().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        return response.build();
+    }
+
+    private static long ttlMillis(StoreAnswer answer) {
+        return ((LeaseResult) answer.result()).ttlMillis().getFirst();
+    }
+
+    private static long seconds(long millis) {
+        return MILLISECONDS.toSeconds(millis);
+    }
+}

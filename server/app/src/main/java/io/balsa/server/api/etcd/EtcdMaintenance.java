@@ -1,0 +1,384 @@
+package io.balsa.server.api.etcd;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.Command.RefusePuts;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.backup.snapshot.KvHash;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.MembershipRequests;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.GroupRequest;
+import io.balsa.server.service.store.GroupVersion;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.wire.etcd.AlarmMember;
+import io.balsa.wire.etcd.AlarmRequest;
+import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
+import io.balsa.wire.etcd.AlarmResponse;
+import io.balsa.wire.etcd.AlarmType;
+import io.balsa.wire.etcd.DefragmentResponse;
+import io.balsa.wire.etcd.DowngradeRequest;
+import io.balsa.wire.etcd.DowngradeRequest.DowngradeAction;
+import io.balsa.wire.etcd.DowngradeResponse;
+import io.balsa.wire.etcd.HashKVRequest;
+import io.balsa.wire.etcd.HashKVResponse;
+import io.balsa.wire.etcd.HashResponse;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.MoveLeaderRequest;
+import io.balsa.wire.etcd.MoveLeaderResponse;
+import io.balsa.wire.etcd.SnapshotResponse;
+import io.balsa.wire.etcd.StatusResponse;
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.StatusException;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Etcd's maintenance service: the status of a member, alarms, checksums and snapshots of the
+/// store, and another leader.
+public final class EtcdMaintenance {
+    /// The version of etcd whose API this is. Clients use it to decide which features they can use:
+    /// Kubernetes asks a watch for its progress from 3.5.13 on.
+    public static final String VERSION = "3.5.21";
+
+    private static final long UNKNOWN = 0;
+    private static final Pattern VERSION_FORMAT = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
+
+    private static final Status ANOTHER_SNAPSHOT =
+            Status.RESOURCE_EXHAUSTED.withDescription(
+                    "balsa: this member is sending a snapshot already: wait, or ask another one");
+
+    private final GroupVersion groupVersion;
+    private final ReplicatedStore store;
+    private final StoreRequests requests;
+    private final MembershipRequests changes;
+    private final ResponseHeaders headers;
+    private final long quota;
+    private final SortSpace sorting;
+
+    /// A checksum reads the whole store, so one is computed at a time.
+    private final ReentrantLock hashing = new ReentrantLock();
+
+    /// A snapshot keeps the state of its moment in memory, so one is sent at a time.
+    private final AtomicBoolean isSendingSnapshot = new AtomicBoolean();
+
+    /// How much room this member has.
+    ///
+    /// @param quota the quota of this member, which is shown until the store has one
+    /// @param sorting for snapshots and checksums
+    public record Space(long quota, SortSpace sorting) {}
+
+    public EtcdMaintenance(
+            GroupVersion groupVersion,
+            StoreRequests requests,
+            MembershipRequests changes,
+            ResponseHeaders headers,
+            Space space) {
+        this.groupVersion = groupVersion;
+        this.store = requests.store();
+        this.requests = requests;
+        this.changes = changes;
+        this.headers = headers;
+        this.quota = space.quota();
+        this.sorting = space.sorting();
+    }
+
+    public BindableService bind(Pipeline pipeline) {
+        return new GrpcService(
+                        pipeline, MaintenanceGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                .unary(MaintenanceGrpc.getAlarmMethod(), this::alarm)
+                .unary(MaintenanceGrpc.getStatusMethod(), _ -> status())
+                .unary(MaintenanceGrpc.getHashMethod(), _ -> hash())
+                .unary(MaintenanceGrpc.getHashKVMethod(), this::hashKv)
+                .unary(MaintenanceGrpc.getDowngradeMethod(), EtcdMaintenance::downgrade)
+                .unary(MaintenanceGrpc.getDefragmentMethod(), _ -> defragment())
+                .unary(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader)
+                .serverStreaming(
+                        MaintenanceGrpc.getSnapshotMethod(), (_, client) -> snapshot(client));
+    }
+
+    /// Alarms are what is the case now, and that is all but one: `NOSPACE` can be raised by hand,
+    /// to make the store refuse puts for a while. Only that can be cleared by hand, too.
+    private Request<AlarmResponse> alarm(AlarmRequest request) {
+        var type = request.getAlarm();
+        if (request.getAction() == AlarmAction.GET) {
+            return Request.immediate(() ->
+                    answer(
+                            alarms().stream()
+                                    .filter(alarm ->
+                                            type == AlarmType.NONE || type == alarm.getAlarm())
+                                    .toList()));
+        }
+        var isRaising = request.getAction() == AlarmAction.ACTIVATE;
+        var command = new RefusePuts(isRaising);
+        return requests.command(command)
+                .costing(Work.ADMINISTRATION, 1)
+                .doing(call -> {
+                    if (isRaising && type != AlarmType.NOSPACE) {
+                        throw EtcdErrors.unsupported("only NOSPACE can be raised by hand")
+                                .asException();
+                    }
+                    var raised =
+                            isRaising
+                                    ? List.of(alarm(store.state().member(), type))
+                                    : List.<AlarmMember>of();
+                    return store.query(
+                                    call,
+                                    Requirement.ROOT,
+                                    KvStore::refusesPuts,
+                                    Consistency.LINEARIZABLE)
+                            .thenCompose(refuses ->
+                                    refuses == isRaising || type == AlarmType.CORRUPT
+                                            ? completedFuture(answer(raised))
+                                            : groupVersion
+                                                    .reach(1)
+                                                    .thenCompose(_ -> store.execute(call, command))
+                                                    .thenApply(_ -> answer(raised)));
+                });
+    }
+
+    private AlarmResponse answer(List<AlarmMember> alarms) {
+        return AlarmResponse.newBuilder()
+                .setHeader(headers.of(store.state().term()))
+                .addAllAlarms(alarms)
+                .build();
+    }
+
+    /// The store is full at the leader's quota, so that is the leader's alarm.
+    private List<AlarmMember> alarms() {
+        var alarms = new ArrayList<AlarmMember>();
+        if (store.isFull()) {
+            var state = store.state();
+            var leader = state.leader();
+            alarms.add(alarm(leader == null ? state.member() : leader, AlarmType.NOSPACE));
+        }
+        store.divergedFrom().forEach(member -> alarms.add(alarm(member, AlarmType.CORRUPT)));
+        return alarms;
+    }
+
+    private static AlarmMember alarm(MemberId member, AlarmType type) {
+        return AlarmMember.newBuilder().setMemberID(member.value()).setAlarm(type).build();
+    }
+
+    private Request<StatusResponse> status() {
+        return Request.of(call -> store.query(call, Requirement.USER, Size::of, Consistency.LOCAL))
+                .map(this::status);
+    }
+
+    /// @param bytes of the latest pairs, which the quota is for
+    private record Size(long revision, long bytes, long historyBytes, long quota) {
+        static Size of(KvStore store) {
+            return new Size(
+                    store.revision(), store.sizeBytes(), store.historyBytes(), store.quota());
+        }
+    }
+
+    private StatusResponse status(Size size) {
+        var state = store.state();
+        var leader = state.leader();
+        var answer =
+                StatusResponse.newBuilder()
+                        .setHeader(headers.of(state.term(), size.revision))
+                        .setVersion(VERSION)
+                        .setDbSize(size.bytes + size.historyBytes)
+                        .setDbSizeInUse(size.bytes)
+                        .setDbSizeQuota(size.quota == 0 ? quota : size.quota)
+                        .setLeader(leader == null ? UNKNOWN : leader.value())
+                        .setRaftTerm(state.term())
+                        .setRaftIndex(state.commitIndex())
+                        .setRaftAppliedIndex(state.appliedIndex())
+                        .setIsLearner(state.membership().learners().contains(state.member()));
+        if (leader == null) {
+            answer.addErrors("etcdserver: no leader");
+        }
+        for (var alarm : alarms()) {
+            answer.addErrors(
+                    "memberID:%d alarm:%s".formatted(alarm.getMemberID(), alarm.getAlarm()));
+        }
+        return answer.build();
+    }
+
+    /// The digest with which members compare their states. In etcd, too, it is for tests, and no
+    /// other cluster has the same.
+    private Request<HashResponse> hash() {
+        Function<KvStore, HashResponse> digest =
+                now ->
+                        HashResponse.newBuilder()
+                                .setHeader(headers.of(store.state().term(), now.revision()))
+                                .setHash(Long.hashCode(now.stateDigest().value()))
+                                .build();
+        return Request.of(call -> store.query(call, Requirement.ROOT, digest, Consistency.LOCAL));
+    }
+
+    /// Reads the whole store. That can take minutes, so it has a thread of its own instead of a
+    /// worker.
+    private Request<HashKVResponse> hashKv(HashKVRequest request) {
+        return Request.of(call ->
+                CompletableFuture.supplyAsync(
+                        () -> hashInTurn(call, request.getRevision()), Thread::startVirtualThread));
+    }
+
+    private HashKVResponse hashInTurn(Call call, long revision) {
+        hashing.lock();
+        try {
+            return hash(
+                    store.query(call, Requirement.ROOT, KvStore::content, Consistency.LOCAL).join(),
+                    revision);
+        } catch (IOException failure) {
+            throw new CompletionException(refusal(failure));
+        } catch (StatusException refused) {
+            throw new CompletionException(refused);
+        } finally {
+            hashing.unlock();
+        }
+    }
+
+    private HashKVResponse hash(StoreContent content, long asked)
+            throws StatusException, IOException {
+        var revision = asked <= 0 ? content.revision() : asked;
+        if (revision > content.revision()) {
+            throw EtcdErrors.of(Problem.FUTURE_REVISION).asException();
+        }
+        if (revision < content.compactedRevision()) {
+            throw EtcdErrors.of(Problem.COMPACTED).asException();
+        }
+        return HashKVResponse.newBuilder()
+                .setHeader(headers.of(store.state().term(), content.revision()))
+                .setHash(KvHash.of(content, revision, sorting))
+                .setCompactRevision(content.compactedRevision())
+                .setHashRevision(revision)
+                .build();
+    }
+
+    /// There is no older version to go to, and so never a downgrade under way.
+    private static Request<DowngradeResponse> downgrade(DowngradeRequest request) {
+        var isVersion = VERSION_FORMAT.matcher(request.getVersion()).matches();
+        var refusal =
+                request.getAction() == DowngradeAction.CANCEL
+                        ? EtcdErrors.NO_DOWNGRADE
+                        : isVersion ? EtcdErrors.BAD_DOWNGRADE : EtcdErrors.NO_VERSION;
+        return Request.invalid(refusal.asException());
+    }
+
+    private Request<DefragmentResponse> defragment() {
+        return Request.immediate(() ->
+                DefragmentResponse.newBuilder()
+                        .setHeader(headers.of(store.state().term()))
+                        .build());
+    }
+
+    private Request<MoveLeaderResponse> moveLeader(MoveLeaderRequest request)
+            throws StatusException {
+        if (request.getTargetID() <= 0) {
+            throw EtcdErrors.BAD_TRANSFEREE.asException();
+        }
+        var target = MemberId.of(request.getTargetID());
+        var transfer = changes.request(new GroupRequest.Transfer(target).always());
+        return transfer.doing(
+                        call -> {
+                            var state = store.state();
+                            if (!state.member().equals(state.leader())) {
+                                throw EtcdErrors.NOT_LEADER.asException();
+                            }
+                            if (!state.membership().isVoter(target)) {
+                                throw EtcdErrors.BAD_TRANSFEREE.asException();
+                            }
+                            return target.equals(state.leader())
+                                    ? completedFuture(state.effective())
+                                    : transfer.action().execute(call);
+                        })
+                .map(_ ->
+                        MoveLeaderResponse.newBuilder()
+                                .setHeader(headers.of(store.state().term()))
+                                .build());
+    }
+
+    /// The request ends, and is logged, when the download begins.
+    private Request<Boolean> snapshot(ServerStream<SnapshotResponse> client) {
+        return Request.of(
+                        call -> {
+                            if (!isSendingSnapshot.compareAndSet(false, true)) {
+                                throw ANOTHER_SNAPSHOT.asException();
+                            }
+                            return content(call)
+                                    .whenComplete((content, failure) -> {
+                                        if (failure == null) {
+                                            download(content, client);
+                                        } else {
+                                            isSendingSnapshot.set(false);
+                                        }
+                                    })
+                                    .thenApply(_ -> true);
+                        })
+                .loggedAs(AuditEvent.change("download", "a backup"));
+    }
+
+    /// Without a quorum, what this member has is the best there is. The pipeline has made sure that
+    /// it is not a member that is still catching up.
+    private CompletableFuture<StoreContent> content(Call call) {
+        return store.query(call, Requirement.ROOT, KvStore::content, Consistency.LINEARIZABLE)
+                .exceptionallyCompose(failure ->
+                        RequestFailure.problem(failure) == null
+                                ? store.query(
+                                        call, Requirement.ROOT, KvStore::content, Consistency.LOCAL)
+                                : failedFuture(failure));
+    }
+
+    private void download(StoreContent content, ServerStream<SnapshotResponse> client) {
+        var header = headers.of(store.state().term());
+        var sender = new SnapshotSender(client, header);
+        var _ =
+                CompletableFuture.runAsync(
+                                () -> send(content, header.getClusterId(), sender),
+                                Thread::startVirtualThread)
+                        .whenComplete((_, failure) -> {
+                            isSendingSnapshot.set(false);
+                            if (failure != null) {
+                                client.fail(failure);
+                            }
+                        });
+    }
+
+    private void send(StoreContent content, long cluster, SnapshotSender sender) {
+        var state = store.state();
+        var last = new EntryId(state.term(), state.appliedIndex());
+        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
+            sender.send(snapshot);
+        } catch (IOException failure) {
+            throw new CompletionException(refusal(failure));
+        }
+    }
+
+    private static StatusException refusal(IOException failure) {
+        return failure instanceof DiskFullException
+                ? Status.RESOURCE_EXHAUSTED
+                        .withDescription("balsa: " + failure.getMessage())
+                        .asException()
+                : EtcdErrors.exception(failure);
+    }
+}

@@ -1,0 +1,164 @@
+package io.balsa.server.api.etcd;
+
+import static io.balsa.server.api.etcd.ByteStrings.bytes;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.Operation.DeleteRange;
+import io.balsa.kv.store.Operation.Put;
+import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.RangeQuery.Order;
+import io.balsa.kv.store.RangeQuery.Projection;
+import io.balsa.kv.store.RangeQuery.RevisionFilter;
+import io.balsa.kv.store.RangeQuery.Sort;
+import io.balsa.kv.store.RangeQuery.SortBy;
+import io.balsa.kv.store.RangeQuery.Span;
+import io.balsa.raft.node.Consistency;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
+import io.grpc.StatusException;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Converts requests of etcd's clients. Requests that the store does not support are refused here.
+final class EtcdRequests {
+    /// Protobuf's parser has a lower limit. This one makes sure that our own recursion ends, too.
+    private static final int DEPTH_MAX = 32;
+
+    private EtcdRequests() {}
+
+    static RangeQuery range(RangeRequest request) throws StatusException {
+        var filter =
+                new RevisionFilter(
+                        new Span(request.getMinModRevision(), request.getMaxModRevision()),
+                        new Span(request.getMinCreateRevision(), request.getMaxCreateRevision()));
+        return new RangeQuery(
+                keys(request.getKey(), request.getRangeEnd()),
+                request.getRevision(),
+                filter.equals(RevisionFilter.NONE) ? RevisionFilter.NONE : filter,
+                new Sort(sortBy(request), order(request)),
+                request.getLimit(),
+                projection(request));
+    }
+
+    /// A range that is answered in parts, and therefore in key order.
+    static RangeQuery stream(RangeRequest request) throws StatusException {
+        var query = range(request);
+        if (query.sort().by() != SortBy.KEY
+                || query.sort().order() == Order.DESCENDING
+                || !query.filter().equals(RevisionFilter.NONE)) {
+            throw EtcdErrors.unsupported("RangeStream neither sorts nor filters; use Range")
+                    .asException();
+        }
+        return query;
+    }
+
+    static Consistency consistency(RangeRequest request) {
+        return request.getSerializable() ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+    }
+
+    static Operation put(PutRequest request) throws StatusException {
+        var key = key(request.getKey());
+        if (request.getIgnoreValue() && !request.getValue().isEmpty()) {
+            throw EtcdErrors.VALUE_PROVIDED.asException();
+        }
+        if (request.getIgnoreLease() && request.getLease() != 0) {
+            throw EtcdErrors.LEASE_PROVIDED.asException();
+        }
+        var value = request.getIgnoreValue() ? null : bytes(request.getValue());
+        var lease = request.getIgnoreLease() ? null : request.getLease();
+        return new Put(key, value, lease, request.getPrevKv());
+    }
+
+    static Operation delete(DeleteRangeRequest request) throws StatusException {
+        return new DeleteRange(keys(request.getKey(), request.getRangeEnd()), request.getPrevKv());
+    }
+
+    static Txn txn(TxnRequest request) throws StatusException {
+        return txn(request, 1);
+    }
+
+    /// Linearizable, unless all operations are reads that may be stale.
+    static Consistency consistency(TxnRequest request) {
+        var operations = new ArrayList<>(request.getSuccessList());
+        operations.addAll(request.getFailureList());
+        var mayBeStale =
+                operations.stream()
+                        .allMatch(operation -> operation.getRequestRange().getSerializable());
+        return mayBeStale && !operations.isEmpty() ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+    }
+
+    private static Txn txn(TxnRequest request, int depth) throws StatusException {
+        if (depth > DEPTH_MAX) {
+            throw EtcdErrors.of(Problem.TOO_DEEP).asException();
+        }
+        return new Txn(
+                EtcdCompares.of(request.getCompareList()),
+                operations(request.getSuccessList(), depth),
+                operations(request.getFailureList(), depth));
+    }
+
+    private static List<Operation> operations(List<RequestOp> requests, int depth)
+            throws StatusException {
+        var operations = new ArrayList<Operation>(requests.size());
+        for (var each : requests) {
+            operations.add(
+                    switch (each.getRequestCase()) {
+                        case REQUEST_RANGE -> range(each.getRequestRange());
+                        case REQUEST_PUT -> put(each.getRequestPut());
+                        case REQUEST_DELETE_RANGE -> delete(each.getRequestDeleteRange());
+                        case REQUEST_TXN -> txn(each.getRequestTxn(), depth + 1);
+                        case REQUEST_NOT_SET -> throw EtcdErrors.EMPTY_OPERATION.asException();
+                    });
+        }
+        return operations;
+    }
+
+    static KeyRange keys(ByteString key, ByteString end) throws StatusException {
+        return new KeyRange(key(key), bytes(end));
+    }
+
+    /// If several things are wrong with a request, this reports the same one as etcd.
+    private static Bytes key(ByteString key) throws StatusException {
+        if (key.isEmpty()) {
+            throw EtcdErrors.KEY_NOT_PROVIDED.asException();
+        }
+        return bytes(key);
+    }
+
+    private static SortBy sortBy(RangeRequest request) throws StatusException {
+        return switch (request.getSortTarget()) {
+            case KEY -> SortBy.KEY;
+            case VERSION -> SortBy.VERSION;
+            case CREATE -> SortBy.CREATE_REVISION;
+            case MOD -> SortBy.MOD_REVISION;
+            case VALUE -> SortBy.VALUE;
+            case UNRECOGNIZED -> throw EtcdErrors.INVALID_SORT.asException();
+        };
+    }
+
+    private static Order order(RangeRequest request) throws StatusException {
+        return switch (request.getSortOrder()) {
+            case NONE -> Order.NONE;
+            case ASCEND -> Order.ASCENDING;
+            case DESCEND -> Order.DESCENDING;
+            case UNRECOGNIZED -> throw EtcdErrors.INVALID_SORT.asException();
+        };
+    }
+
+    private static Projection projection(RangeRequest request) {
+        if (request.getCountOnly()) {
+            return Projection.COUNT;
+        }
+        return request.getKeysOnly() ? Projection.KEYS : Projection.PAIRS;
+    }
+}

@@ -1,0 +1,48 @@
+package io.balsa.server.api.etcd;
+
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+import io.grpc.Status;
+import io.grpc.StatusException;
+
+/// Converts failures of etcd's membership service. Its clients look for these messages.
+final class MemberErrors {
+    static final Status BAD_URLS = etcd(Status.INVALID_ARGUMENT, "given member URLs are invalid");
+    static final Status URL_EXISTS = etcd(Status.FAILED_PRECONDITION, "Peer URLs already exists");
+    static final Status NOT_A_LEARNER =
+            etcd(Status.FAILED_PRECONDITION, "can only promote a learner member");
+    private static final Status NOT_IN_SYNC =
+            etcd(
+                    Status.FAILED_PRECONDITION,
+                    "can only promote a learner member which is in sync with leader");
+    private static final Status TOO_FEW_MEMBERS =
+            etcd(
+                    Status.FAILED_PRECONDITION,
+                    "re-configuration failed due to not enough started members");
+
+    private MemberErrors() {}
+
+    static StatusException exception(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                ? of(known).withCause(known).asException()
+                : EtcdErrors.exception(failure);
+    }
+
+    private static Status of(RequestFailure failure) {
+        return switch (failure.refusal()) {
+            case ChangeRefusal.NotCaughtUp _ -> NOT_IN_SYNC;
+            case ChangeRefusal.NoMajorityLeft _, ChangeRefusal.EmptyMembership _ -> TOO_FEW_MEMBERS;
+            case ChangeRefusal.MemberExists _ -> URL_EXISTS;
+            case null, default ->
+                    failure.category() == FailureCategory.INVALID
+                            ? BAD_URLS
+                            : EtcdErrors.of(failure);
+        };
+    }
+
+    private static Status etcd(Status code, String message) {
+        return code.withDescription("etcdserver: " + message);
+    }
+}

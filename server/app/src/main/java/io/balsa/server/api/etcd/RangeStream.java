@@ -1,0 +1,164 @@
+package io.balsa.server.api.etcd;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.wire.etcd.RangeResponse;
+import io.balsa.wire.etcd.RangeStreamResponse;
+import io.balsa.wire.etcd.ResponseHeader;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/// Answers a range in pieces, all of one revision. Each is read when the client is ready for it, so
+/// that neither side ever has more than a piece in memory.
+final class RangeStream {
+    private static final int FIRST_KEYS = 10;
+
+    /// Pieces are made larger or smaller until they have about so many bytes.
+    private static final long PIECE_BYTES = 1 << 20;
+
+    private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads;
+    private final ResponseHeaders headers;
+    private final ServerStream<RangeStreamResponse> client;
+
+    // Guarded by this: the client may be ready, or leave, while a piece is read.
+    private RangeQuery rest;
+    private long pieceKeys = FIRST_KEYS;
+    private @Nullable StoreAnswer first;
+    private boolean isReading;
+    private boolean isOver;
+
+    /// @param query in the order of the keys, and without a filter
+    RangeStream(
+            BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads,
+            ResponseHeaders headers,
+            RangeQuery query,
+            ServerStream<RangeStreamResponse> client) {
+        this.reads = reads;
+        this.headers = headers;
+        this.rest = query;
+        this.client = client;
+    }
+
+    void start(Consistency consistency) {
+        client.onCancel(this::end);
+        client.onReady(() -> readNext(Consistency.LOCAL));
+        readNext(consistency);
+    }
+
+    private synchronized void end() {
+        isOver = true;
+    }
+
+    /// Once a piece has been read here, this member has what the others are read from.
+    private void readNext(Consistency consistency) {
+        RangeQuery next;
+        synchronized (this) {
+            if (isOver || isReading || (first != null && !client.isReady())) {
+                return;
+            }
+            isReading = true;
+            next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), pieceKeys) : pieceKeys);
+        }
+        var _ =
+                reads.apply(next, consistency)
+                        .whenComplete((answer, failure) ->
+                                Thread.startVirtualThread(() -> {
+                                    if (failure == null) {
+                                        send(answer);
+                                        readNext(Consistency.LOCAL);
+                                    } else if (RequestFailure.problem(failure)
+                                                    == Problem.ANSWER_TOO_LARGE
+                                            && shrink()) {
+                                        readNext(consistency);
+                                    } else {
+                                        fail(failure);
+                                    }
+                                }));
+    }
+
+    /// Much larger values can follow than before, so that fewer of them fit into a piece.
+    ///
+    /// @return false if a single key was too large
+    private synchronized boolean shrink() {
+        pieceKeys = Math.min(FIRST_KEYS, pieceKeys / 2);
+        isReading = pieceKeys == 0;
+        return !isReading;
+    }
+
+    private synchronized void fail(Throwable reason) {
+        if (!isOver) {
+            isOver = true;
+            client.fail(reason);
+        }
+    }
+
+    private synchronized void send(StoreAnswer answer) {
+        isReading = false;
+        if (isOver) {
+            return;
+        }
+        var piece = (RangeResult) answer.result();
+        if (first == null) {
+            first = answer;
+        }
+        isOver = !piece.more() || piece.pairs().size() == rest.limit();
+        client.send(
+                RangeStreamResponse.newBuilder()
+                        .setRangeResponse(isOver ? last(first, piece) : pairs(piece))
+                        .build());
+        if (isOver) {
+            client.complete();
+        } else {
+            goOnAfter(piece.pairs(), first.result().revision());
+        }
+    }
+
+    private RangeResponse last(StoreAnswer first, RangeResult piece) {
+        var begun = (RangeResult) first.result();
+        return EtcdResponses.range(
+                headers.of(first.term(), begun.revision()),
+                new RangeResult(begun.revision(), piece.pairs(), piece.more(), begun.count()));
+    }
+
+    private static RangeResponse pairs(RangeResult piece) {
+        return EtcdResponses.range(
+                        ResponseHeader.getDefaultInstance(),
+                        new RangeResult(0, piece.pairs(), false, 0))
+                .toBuilder()
+                .clearHeader()
+                .build();
+    }
+
+    private void goOnAfter(List<KeyValue> piece, long revision) {
+        var last = piece.getLast().key();
+        var next = Bytes.owning(Arrays.copyOf(last.array(), last.size() + 1));
+        var limit = rest.limit() > 0 ? rest.limit() - piece.size() : 0;
+        rest =
+                new RangeQuery(
+                        new KeyRange(next, rest.keys().end()),
+                        rest.revision() > 0 ? rest.revision() : revision,
+                        rest.filter(),
+                        rest.sort(),
+                        limit,
+                        rest.projection());
+        var bytes = piece.stream().mapToLong(it -> it.key().size() + it.value().size()).sum();
+        if (bytes < PIECE_BYTES / 2) {
+            pieceKeys *= 2;
+        } else if (bytes > 2 * PIECE_BYTES) {
+            pieceKeys = Math.max(1, pieceKeys / 2);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.balsa.server.api.etcd;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.wire.etcd.ResponseHeader;
+
+/// Creates the header of every answer.
+///
+/// @param cluster the id of the cluster
+/// @param member the id of this member
+public record ResponseHeaders(long cluster, MemberId member) {
+    /// The header of a response of the store.
+    ResponseHeader of(StoreAnswer answer) {
+        return of(answer.term(), answer.result().revision());
+    }
+
+    ResponseHeader of(long term, long revision) {
+        return ResponseHeader.newBuilder()
+                .setClusterId(cluster)
+                .setMemberId(member.value())
+                .setRevision(revision)
+                .setRaftTerm(term)
+                .build();
+    }
+
+    /// The header of an answer without a revision.
+    ResponseHeader of(long term) {
+        return of(term, 0);
+    }
+}

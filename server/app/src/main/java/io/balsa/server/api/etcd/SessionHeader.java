@@ -1,0 +1,47 @@
+package io.balsa.server.api.etcd;
+
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+
+import io.balsa.kv.store.SessionSerial;
+import io.balsa.server.service.store.WriteNumber;
+import io.balsa.wire.v1.Once;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusException;
+
+import org.jspecify.annotations.Nullable;
+
+/// Lets clients number the writes of etcd's key-value service in the header `balsa-once-bin`, which
+/// contains a message [Once]. A write with a number is applied once, however often it is sent.
+public final class SessionHeader {
+    private static final Metadata.Key<byte[]> HEADER =
+            Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+    private SessionHeader() {}
+
+    /// The number of a write; null if it has none.
+    static @Nullable WriteNumber number(Metadata headers) throws StatusException {
+        var once = headers.get(HEADER);
+        try {
+            return once == null
+                    ? null
+                    : number(DiscardUnknownFieldsParser.wrap(Once.parser()).parseFrom(once));
+        } catch (InvalidProtocolBufferException malformed) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("balsa: the header balsa-once-bin contains no message Once")
+                    .asException();
+        }
+    }
+
+    public static WriteNumber number(Once once) {
+        var serial =
+                new SessionSerial(
+                        ByteStrings.bytes(once.getClientId()),
+                        once.getSerial(),
+                        once.getOpens(),
+                        once.getAnsweredBelow(),
+                        once.getSeenRevision());
+        return new WriteNumber(serial, once.getFirstAttempt());
+    }
+}

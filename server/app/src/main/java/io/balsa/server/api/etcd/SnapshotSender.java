@@ -1,0 +1,96 @@
+package io.balsa.server.api.etcd;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.wire.etcd.ResponseHeader;
+import io.balsa.wire.etcd.SnapshotResponse;
+import io.grpc.Status;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/// Sends a snapshot part by part, as fast as its client reads. That must not take for ever, because
+/// the state of the moment stays in memory.
+final class SnapshotSender extends OutputStream {
+    private static final int PART_BYTES = 1 << 16;
+
+    /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
+    private static final long PATIENCE_NANOS = SECONDS.toNanos(60);
+
+    private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
+
+    private final ServerStream<SnapshotResponse> client;
+    private final ResponseHeader header;
+    private long startNanos;
+    private long sentBytes;
+    private long leftBytes;
+
+    SnapshotSender(ServerStream<SnapshotResponse> client, ResponseHeader header) {
+        this.client = client;
+        this.header = header;
+        client.onReady(this::wake);
+        client.onCancel(this::wake);
+    }
+
+    private synchronized void wake() {
+        notifyAll();
+    }
+
+    /// Sends everything. Waits for the client: call it on a virtual thread.
+    void send(SnapshotWriter snapshot) {
+        try {
+            startNanos = System.nanoTime(); // The time for sorting is not the client's fault.
+            leftBytes = snapshot.bytes();
+            var parts = new BufferedOutputStream(this, PART_BYTES);
+            snapshot.writeTo(parts);
+            parts.flush();
+            client.complete();
+        } catch (IOException given) {
+            if (!client.isCancelled()) {
+                client.fail(
+                        Status.DEADLINE_EXCEEDED.withDescription(given.getMessage()).asException());
+            }
+        }
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+        awaitClient();
+        sentBytes += count;
+        leftBytes -= count;
+        client.send(
+                SnapshotResponse.newBuilder()
+                        .setHeader(header)
+                        .setRemainingBytes(leftBytes)
+                        .setBlob(ByteString.copyFrom(bytes, offset, count))
+                        .setVersion(EtcdMaintenance.VERSION)
+                        .build());
+    }
+
+    private synchronized void awaitClient() throws IOException {
+        var allowed = PATIENCE_NANOS + SECONDS.toNanos(sentBytes / SLOWEST_BYTES_PER_SECOND);
+        while (!client.isReady()) {
+            var left = startNanos + allowed - System.nanoTime();
+            if (client.isCancelled() || left <= 0) {
+                throw new IOException("balsa: the client reads the snapshot too slowly");
+            }
+            try {
+                NANOSECONDS.timedWait(this, left);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new IOException("balsa: interrupted", stopped);
+            }
+        }
+    }
+}

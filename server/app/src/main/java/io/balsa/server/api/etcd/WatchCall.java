@@ -1,0 +1,317 @@
+package io.balsa.server.api.etcd;
+
+import static io.balsa.server.api.etcd.ByteStrings.bytes;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.server.api.binding.EncodedRequest;
+import io.balsa.server.net.MessageBatches;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.watch.EventBatch;
+import io.balsa.server.service.watch.WatchClient;
+import io.balsa.server.service.watch.WatchHub;
+import io.balsa.server.service.watch.WatchOptions;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.server.service.watch.WatchStream;
+import io.balsa.server.service.watch.Watcher;
+import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
+import io.balsa.wire.etcd.WatchRequest;
+import io.balsa.wire.etcd.WatchResponse;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Sends the responses of one stream of watches, and reads its requests.
+///
+/// While a client does not read responses, the server does not read its requests. So the memory for
+/// a slow client is limited.
+final class WatchCall implements WatchClient {
+    /// A larger request counts as memory of its stream until the next one arrives.
+    private static final int FREE_BYTES = 1 << 10;
+
+    /// The smallest key there is.
+    private static final Bytes FIRST_KEY = Bytes.owning(new byte[1]);
+
+    private final ServerCall<?, EncodedResponse> call;
+    private final WatchResponses responses;
+    private final WatchHub hub;
+
+    /// Sends the responses; null if the client is in this process.
+    private final @Nullable MessageBatches batches;
+
+    /// Must the hub be told when the connection is ready?
+    private volatile boolean isPaused;
+
+    /// Must the next request be read when the connection is ready?
+    private final AtomicBoolean isRequestPaused = new AtomicBoolean();
+
+    private @Nullable WatchStream stream;
+
+    private WatchCall(ServerCall<?, EncodedResponse> call, WatchResponses responses, WatchHub hub) {
+        this.call = call;
+        this.responses = responses;
+        this.hub = hub;
+        this.batches = MessageBatches.of(call, this::goOn);
+    }
+
+    /// Starts to serve a call. Each of its requests passes the pipeline.
+    static ServerCall.Listener<EncodedRequest<WatchRequest>> begin(
+            ServerCall<?, EncodedResponse> call,
+            WatchResponses responses,
+            WatchHub hub,
+            Pipeline pipeline,
+            Call caller) {
+        var client = new WatchCall(call, responses, hub);
+        var connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        var stream =
+                hub.open(
+                        client,
+                        caller.owner(),
+                        connection == null ? client : connection,
+                        caller::checkWatch);
+        client.stream = stream;
+        call.sendHeaders(new Metadata());
+        call.request(1);
+        return client.new Requests(stream, pipeline, caller);
+    }
+
+    @Override
+    public boolean isReady() {
+        if (!isPaused && (batches == null ? call.isReady() : !batches.isSlow())) {
+            return true;
+        }
+        isPaused = true;
+        return canResume();
+    }
+
+    private boolean canResume() {
+        return batches == null ? call.isReady() : batches.hasCaughtUp();
+    }
+
+    /// The connection is ready again, or some responses were sent.
+    private void goOn() {
+        if (canResume()) {
+            if (isPaused && stream != null) {
+                isPaused = false;
+                stream.resume();
+            }
+            readNext();
+        }
+    }
+
+    @Override
+    public void onRequestDone() {
+        isRequestPaused.set(true);
+        if (isReady()) {
+            readNext();
+        }
+    }
+
+    /// Reads the next request, unless that has already happened.
+    private void readNext() {
+        if (isRequestPaused.compareAndSet(true, false)) {
+            call.request(1);
+        }
+    }
+
+    @Override
+    public void onCreated(long watchId, long revision) {
+        send(revision, WatchResponse.newBuilder().setWatchId(watchId).setCreated(true));
+    }
+
+    @Override
+    public void onRefused(String reason, long revision) {
+        send(
+                revision,
+                WatchResponse.newBuilder()
+                        .setWatchId(WatchStream.ALL)
+                        .setCreated(true)
+                        .setCanceled(true)
+                        .setCancelReason(reason));
+    }
+
+    @Override
+    public void onEvents(Watcher watcher, EventBatch events, long revision) {
+        responses.of(revision, watcher, events).forEach(this::send);
+    }
+
+    @Override
+    public void onProgress(long watchId, long revision) {
+        send(revision, WatchResponse.newBuilder().setWatchId(watchId));
+    }
+
+    @Override
+    public void onCancelled(long watchId, String reason, long revision) {
+        send(
+                revision,
+                WatchResponse.newBuilder()
+                        .setWatchId(watchId)
+                        .setCanceled(true)
+                        .setCancelReason(reason));
+    }
+
+    @Override
+    public void onCompacted(long watchId, long compactedRevision) {
+        send(
+                0,
+                WatchResponse.newBuilder()
+                        .setWatchId(watchId)
+                        .setCanceled(true)
+                        .setCompactRevision(compactedRevision));
+    }
+
+    @Override
+    public void onStopped() {
+        if (batches != null) {
+            batches.send();
+        }
+        close(EtcdErrors.SERVER_STOPPED);
+    }
+
+    private void close(Status reason) {
+        if (batches == null) {
+            call.close(reason, new Metadata());
+        } else {
+            batches.close(reason);
+        }
+    }
+
+    private void send(long revision, WatchResponse.Builder response) {
+        send(responses.of(revision, response));
+    }
+
+    private void send(EncodedResponse response) {
+        if (batches == null) {
+            call.sendMessage(response);
+            return;
+        }
+        if (batches.add(response.parts())) {
+            hub.atEndOfTurn(batches::send);
+        }
+    }
+
+    /// Receives the client's requests.
+    private final class Requests extends ServerCall.Listener<EncodedRequest<WatchRequest>> {
+        private final WatchStream stream;
+        private final Pipeline pipeline;
+        private final Call caller;
+
+        /// Does the request in progress create a watch? The next one is read only after it.
+        private volatile boolean isCreating;
+
+        Requests(WatchStream stream, Pipeline pipeline, Call caller) {
+            this.stream = stream;
+            this.pipeline = pipeline;
+            this.caller = caller;
+        }
+
+        @Override
+        public void onMessage(EncodedRequest<WatchRequest> message) {
+            isCreating = false;
+            if (!caller.memory().stayOpen(message.size() > FREE_BYTES ? message.size() : 0)) {
+                onFailure(
+                        RequestFailure.dropped(
+                                FailureCategory.OVERLOADED,
+                                "too many large requests of streams are in progress"));
+                return;
+            }
+
+            var _ =
+                    pipeline.serve(caller, message.isCheap(), () -> request(message.decode()))
+                            .whenComplete((_, failure) -> {
+                                if (failure != null) {
+                                    onFailure(failure);
+                                }
+                            });
+        }
+
+        private Request<Boolean> request(WatchRequest request) {
+            return switch (request.getRequestUnionCase()) {
+                case CREATE_REQUEST -> create(request.getCreateRequest());
+                case CANCEL_REQUEST ->
+                        handOver(() -> stream.cancel(request.getCancelRequest().getWatchId()));
+                case PROGRESS_REQUEST -> handOver(stream::requestProgress);
+                case REQUESTUNION_NOT_SET -> handOver(() -> call.request(1));
+            };
+        }
+
+        private static Request<Boolean> handOver(Runnable toHub) {
+            return Request.immediate(() -> {
+                toHub.run();
+                return true;
+            });
+        }
+
+        /// As in etcd, a watch that is not permitted leaves the stream open.
+        private void onFailure(Throwable failure) {
+            var problem = RequestFailure.problem(failure);
+            if (isCreating && problem != null) {
+                stream.refuse("etcdserver: " + problem.message());
+            } else {
+                stream.close();
+                // Clients resume their watches after UNAVAILABLE, and give them up after other
+                // errors.
+                var status = EtcdErrors.exception(failure).getStatus();
+                close(
+                        status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                                ? Status.UNAVAILABLE.withDescription(status.getDescription())
+                                : status);
+            }
+        }
+
+        private Request<Boolean> create(WatchCreateRequest request) {
+            isCreating = true;
+            var key = request.getKey().isEmpty() ? FIRST_KEY : bytes(request.getKey());
+            var filters = request.getFiltersList();
+            var options =
+                    new WatchOptions(
+                            new KeyRange(key, bytes(request.getRangeEnd())),
+                            request.getStartRevision(),
+                            Filter.of(
+                                    filters.contains(FilterType.NOPUT),
+                                    filters.contains(FilterType.NODELETE)),
+                            request.getPrevKv(),
+                            request.getProgressNotify(),
+                            request.getFragment());
+            var id = request.getWatchId();
+            return handOver(() -> stream.create(options, id))
+                    .requiring(Requirement.toRead(options.keys()))
+                    .loggedAs(AuditEvent.read("watch", options.keys()));
+        }
+
+        @Override
+        public void onReady() {
+            if (batches == null) {
+                goOn();
+            }
+        }
+
+        /// The client sends no more requests. Its watches continue until it disconnects.
+        @Override
+        public void onHalfClose() {}
+
+        @Override
+        public void onCancel() {
+            caller.cancel();
+            stream.close();
+        }
+
+        @Override
+        public void onComplete() {
+            caller.cancel();
+            stream.close();
+        }
+    }
+}

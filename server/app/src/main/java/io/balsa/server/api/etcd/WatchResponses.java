@@ -1,0 +1,132 @@
+package io.balsa.server.api.etcd;
+
+import com.google.protobuf.CodedOutputStream;
+
+import io.balsa.kv.store.KeyChange;
+import io.balsa.server.service.watch.EventBatch;
+import io.balsa.server.service.watch.WatchEvent;
+import io.balsa.server.service.watch.Watcher;
+import io.balsa.wire.etcd.Event;
+import io.balsa.wire.etcd.Event.EventType;
+import io.balsa.wire.etcd.WatchResponse;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/// Builds watch responses. The header of a revision and its events are encoded once for all of
+/// them.
+///
+/// Only the hub's thread uses it.
+public final class WatchResponses {
+    private static final byte[] IS_FRAGMENT = bytes(WatchResponse.newBuilder().setFragment(true));
+
+    private final ResponseHeaders headers;
+    private final LongSupplier term;
+    private final int fragmentBytesMax;
+
+    // The latest header.
+    private long headerRevision;
+    private long headerTerm = -1;
+    private byte[] header = {};
+
+    /// @param term the term of this member
+    /// @param fragmentBytesMax larger responses are split, for clients that want that
+    WatchResponses(ResponseHeaders headers, LongSupplier term, int fragmentBytesMax) {
+        this.headers = headers;
+        this.term = term;
+        this.fragmentBytesMax = fragmentBytesMax;
+    }
+
+    /// An event, as it is in every response.
+    ///
+    /// @param previous add what the key was before
+    public static byte[] encode(KeyChange change, boolean previous) {
+        var event = Event.newBuilder().setKv(EtcdResponses.pair(change.pair()));
+        if (change.isDelete()) {
+            event.setType(EventType.DELETE);
+        }
+        var before = change.previous();
+        if (previous && before != null) {
+            event.setPrevKv(EtcdResponses.pair(before));
+        }
+        return bytes(WatchResponse.newBuilder().addEvents(event));
+    }
+
+    /// A response without events.
+    ///
+    /// @param revision of the store
+    EncodedResponse of(long revision, WatchResponse.Builder response) {
+        return new EncodedResponse(List.of(header(revision), bytes(response)));
+    }
+
+    /// A response with events, or several if they are large and the client allows fragments.
+    ///
+    /// @param revision the watch has now sent everything up to this revision
+    List<EncodedResponse> of(long revision, Watcher watcher, EventBatch events) {
+        var options = watcher.options();
+        var begin = List.of(header(revision), id(watcher.id()));
+        var whole = response(begin, events.encoded(options.previous()));
+        return options.fragments() && whole.size() > fragmentBytesMax
+                ? fragments(begin, events.events(), options.previous())
+                : List.of(whole);
+    }
+
+    private List<EncodedResponse> fragments(
+            List<byte[]> begin, List<WatchEvent> events, boolean previous) {
+        var responses = new ArrayList<EncodedResponse>();
+        var parts = new ArrayList<>(begin);
+        var size = 0L;
+        for (var event : events) {
+            var encoded = event.encoded(previous);
+            if (size > 0 && size + encoded.length > fragmentBytesMax) {
+                parts.add(IS_FRAGMENT);
+                responses.add(new EncodedResponse(parts));
+                parts = new ArrayList<>(begin);
+                size = 0;
+            }
+            parts.add(encoded);
+            size += encoded.length;
+        }
+        responses.add(new EncodedResponse(parts));
+        return responses;
+    }
+
+    private static EncodedResponse response(List<byte[]> begin, List<byte[]> events) {
+        var parts = new ArrayList<byte[]>(begin.size() + events.size());
+        parts.addAll(begin);
+        parts.addAll(events);
+        return new EncodedResponse(parts);
+    }
+
+    /// Without a builder, because each response has one of its own.
+    private static byte[] id(long watchId) {
+        var field =
+                new byte
+                        [CodedOutputStream.computeInt64Size(
+                                WatchResponse.WATCH_ID_FIELD_NUMBER, watchId)];
+        try {
+            CodedOutputStream.newInstance(field)
+                    .writeInt64(WatchResponse.WATCH_ID_FIELD_NUMBER, watchId);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return field;
+    }
+
+    private byte[] header(long revision) {
+        var now = term.getAsLong();
+        if (revision != headerRevision || now != headerTerm) {
+            headerRevision = revision;
+            headerTerm = now;
+            header = bytes(WatchResponse.newBuilder().setHeader(headers.of(now, revision)));
+        }
+        return header;
+    }
+
+    private static byte[] bytes(WatchResponse.Builder part) {
+        return part.build().toByteArray();
+    }
+}

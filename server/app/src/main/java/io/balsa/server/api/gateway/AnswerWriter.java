@@ -1,0 +1,72 @@
+package io.balsa.server.api.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+
+import io.balsa.server.service.store.Caller;
+import io.grpc.MethodDescriptor;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+
+/// Writes the answers of a gRPC method as JSON. Names are those in the .proto files, and default
+/// values are omitted, as in etcd.
+///
+/// @param type the type of the answers
+record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
+    private static final int SMALL_BYTES_MAX = 16 << 10;
+
+    private static final JsonFormat.Printer JSON =
+            JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
+
+    /// @throws IllegalArgumentException if the answers are not protobuf's
+    static <A> AnswerWriter<A> of(MethodDescriptor<?, A> method) {
+        if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
+            return new AnswerWriter<>(method, schema.getMethodDescriptor().getOutputType());
+        }
+        throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
+    }
+
+    /// A response as JSON in UTF-8. A worker writes a large one, in the caller's turn.
+    CompletableFuture<byte[]> json(A answer, Caller caller) {
+        return size(answer) > SMALL_BYTES_MAX
+                ? caller.encode(() -> encoded(answer))
+                : CompletableFuture.supplyAsync(() -> encoded(answer), Thread::startVirtualThread);
+    }
+
+    private byte[] encoded(A answer) {
+        try {
+            return JSON.print(message(answer)).getBytes(UTF_8);
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /// The bytes that gRPC would send.
+    int size(A answer) {
+        try (var encoded = method.streamResponse(answer)) {
+            return encoded.available();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /// Some services send messages that are already encoded.
+    private Message message(A answer) {
+        if (answer instanceof Message message) {
+            return message;
+        }
+        try (var encoded = method.streamResponse(answer)) {
+            return DynamicMessage.parseFrom(type, encoded);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.balsa.server.api.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.stream.Collectors.toMap;
+
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.etcd.EtcdMaintenance;
+import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.store.RequestFailure;
+import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// Serves gRPC services over HTTP, at etcd's paths.
+public final class Gateway {
+    private static final String PATH = "path";
+
+    /// Clients cut the versions at the dots and expect numbers.
+    private static final HttpResponse VERSION =
+            Json.response(
+                    200,
+                    body ->
+                            body.put("etcdserver", EtcdMaintenance.VERSION)
+                                    .put("etcdcluster", EtcdMaintenance.VERSION));
+
+    /// The full name of the method for each path below the version.
+    private final Map<String, String> names = GatewayPaths.methods();
+
+    private final Map<String, GatewayMethod<?, ?>> methods;
+
+    /// @param services methods without a path of etcd's are not served
+    public Gateway(List<BindableService> services) {
+        this.methods =
+                services.stream()
+                        .map(service ->
+                                ServerInterceptors.intercept(service, new CallErrorInterceptor()))
+                        .flatMap(service -> service.getMethods().stream())
+                        .collect(toMap(Gateway::name, GatewayMethod::of));
+    }
+
+    private static String name(ServerMethodDefinition<?, ?> method) {
+        return method.getMethodDescriptor().getFullMethodName();
+    }
+
+    /// Adds the routes. The second version is how etcd 3.3 called this API.
+    public void addTo(HttpApi api) {
+        HttpApi.Route route = http -> Request.of(read(http)::start);
+        api.withErrors(Gateway::dropped)
+                .on(HttpMethod.POST, "/v3/{+" + PATH + "}", route)
+                .on(HttpMethod.POST, "/v3beta/{+" + PATH + "}", route)
+                .onHandler(HttpMethod.GET, "/version", _ -> completedStage(VERSION));
+    }
+
+    private static HttpResponse dropped(int status, RequestFailure failure) {
+        return GatewayErrors.response(GatewayErrors.dropped(failure));
+    }
+
+    /// A call whose messages have been read.
+    @FunctionalInterface
+    public interface PreparedCall {
+        /// Calls the method, which passes the pipeline like any other call of it. Must run on the
+        /// event loop.
+        ///
+        /// @param caller pays for large responses
+        CompletableFuture<HttpResponse> start(Caller caller);
+    }
+
+    /// Reads the JSON of a request, on any thread.
+    public PreparedCall read(HttpRequest request) {
+        var path = request.variable(PATH);
+        var name = names.get(path);
+        if (name == null) {
+            return refusal(Status.NOT_FOUND, "etcd's API has nothing at /v3/" + path);
+        }
+        var method = methods.get(name);
+        if (method == null) {
+            return refusal(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name));
+        }
+        try {
+            return method.read(request);
+        } catch (BadRequest wrong) {
+            return refusal(Status.INVALID_ARGUMENT, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private static PreparedCall refusal(Status code, String why) {
+        return _ -> completedFuture(GatewayErrors.response(code.withDescription(why)));
+    }
+}

@@ -1,0 +1,114 @@
+package io.balsa.server.api.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.store.Caller;
+import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/// One method of a gRPC service, for requests in JSON.
+///
+/// @param emptyRequest a request without any field
+record GatewayMethod<Q, A>(
+        ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> answers) {
+
+    /// Headers that begin with this become headers of the gRPC call, without it.
+    private static final String METADATA = "grpc-metadata-";
+
+    /// The most messages in the request of a stream. They wait while the client reads no answers.
+    private static final int MESSAGES_MAX = 1_000;
+
+    private static final Status TOO_MANY_STREAMS =
+            Status.RESOURCE_EXHAUSTED.withDescription(
+                    "balsa: too many streams and clients that wait for locks"
+                            + " (limits.request_heap_percent): use another member");
+
+    private static final String AUTHORIZATION = "authorization";
+
+    /// The names that gRPC allows for a header with text.
+    private static final Pattern NAME = Pattern.compile("[0-9a-z_.-]+(?<!-bin)");
+
+    /// @throws IllegalArgumentException if the messages of the method are not protobuf's
+    static <Q, A> GatewayMethod<Q, A> of(ServerMethodDefinition<Q, A> definition) {
+        var method = definition.getMethodDescriptor();
+        if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
+            var empty =
+                    DynamicMessage.getDefaultInstance(schema.getMethodDescriptor().getInputType());
+            return new GatewayMethod<>(definition, empty, AnswerWriter.of(method));
+        }
+        throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
+    }
+
+    /// Reads the messages of a call.
+    Gateway.PreparedCall read(HttpRequest http) throws BadRequest {
+        var requests = requests(http);
+        return caller -> start(http, requests, caller);
+    }
+
+    private CompletableFuture<HttpResponse> start(
+            HttpRequest http, List<Q> requests, Caller caller) {
+        var method = definition.getMethodDescriptor();
+        if (!method.getType().serverSendsOneMessage()
+                && !http.connection().stayOpen().test(http.body().remaining())) {
+            return completedFuture(GatewayErrors.response(TOO_MANY_STREAMS));
+        }
+        InProcessCall.Client<A> client =
+                method.getType().serverSendsOneMessage()
+                        ? new SingleResponse<>(answers, caller)
+                        : new ResponseStream<>(answers, caller, http.connection());
+        new InProcessCall<>(method, http.connection(), requests, client)
+                .start(definition.getServerCallHandler(), metadata(http));
+        return client.response().toCompletableFuture();
+    }
+
+    /// Without a body, a method that takes one message gets an empty one.
+    private List<Q> requests(HttpRequest http) throws BadRequest {
+        var messages = RequestReader.read(http.body(), emptyRequest);
+        if (definition.getMethodDescriptor().getType().clientSendsOneMessage()) {
+            if (messages.size() > 1) {
+                throw new BadRequest("there is something after the end of the JSON object");
+            } else if (messages.isEmpty()) {
+                messages = List.of(emptyRequest);
+            }
+        } else if (messages.size() > MESSAGES_MAX) {
+            throw new BadRequest(
+                    "%d messages: send at most %d in one request"
+                            .formatted(messages.size(), MESSAGES_MAX));
+        }
+        return messages.stream()
+                .map(message ->
+                        definition
+                                .getMethodDescriptor()
+                                .parseRequest(message.toByteString().newInput()))
+                .toList();
+    }
+
+    private static Metadata metadata(HttpRequest http) {
+        var metadata = new Metadata();
+        http.headers()
+                .forEach((header, value) -> {
+                    var isMeant = header.startsWith(METADATA) || header.equals(AUTHORIZATION);
+                    var name =
+                            header.startsWith(METADATA)
+                                    ? header.substring(METADATA.length())
+                                    : header;
+                    if (isMeant && NAME.matcher(name).matches()) {
+                        metadata.put(
+                                Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
+                    }
+                });
+        return metadata;
+    }
+}

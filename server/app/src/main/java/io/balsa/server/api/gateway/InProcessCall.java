@@ -1,0 +1,202 @@
+package io.balsa.server.api.gateway;
+
+import io.balsa.server.net.RequestMemory;
+import io.balsa.server.net.http.HttpConnection;
+import io.balsa.server.net.http.HttpResponse;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// A call of a gRPC service in this process, for a client without gRPC. The service gets its events
+/// on the event loop of the HTTP connection, one after the other.
+final class InProcessCall<Q, A> extends ServerCall<Q, A> {
+    /// Receives the answers of the service.
+    interface Client<A> {
+        /// The response to the HTTP request.
+        CompletionStage<HttpResponse> response();
+
+        /// Called before everything else.
+        default void onStart(Service service) {}
+
+        /// May the service send more now? If not, it waits until the client resumes it.
+        default boolean isReady() {
+            return true;
+        }
+
+        void onMessage(A message);
+
+        /// The service has ended the call. Nothing follows.
+        void onEnd(Status status);
+
+        /// The connection has ended before the call.
+        default void onLost() {}
+    }
+
+    /// The service as its client sees it. Any thread may call it.
+    interface Service {
+        /// The client is ready again.
+        void resume();
+
+        /// The client wants no more answers.
+        void cancel();
+    }
+
+    private final MethodDescriptor<Q, A> method;
+    private final HttpConnection connection;
+    private final Queue<Q> requests;
+    private final Client<A> client;
+    private final Context memory;
+
+    /// How many requests the service has asked for and not got.
+    private final AtomicInteger wanted = new AtomicInteger();
+
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    private volatile boolean isCancelled;
+    private volatile ServerCall.@Nullable Listener<Q> service;
+
+    /// Was the service told that no more requests follow? Used by the event loop only.
+    private boolean isComplete;
+
+    /// @param requests everything that the client sends
+    InProcessCall(
+            MethodDescriptor<Q, A> method,
+            HttpConnection connection,
+            List<Q> requests,
+            Client<A> client) {
+        this.method = method;
+        this.connection = connection;
+        this.requests = new ArrayDeque<>(requests);
+        this.client = client;
+        this.memory = Context.current().withValue(RequestMemory.KEY, connection.stayOpen()::test);
+    }
+
+    /// Calls the service. Must run on the event loop.
+    void start(ServerCallHandler<Q, A> handler, Metadata headers) {
+        client.onStart(
+                new Service() {
+                    @Override
+                    public void resume() {
+                        connection.eventLoop().execute(InProcessCall.this::onReady);
+                    }
+
+                    @Override
+                    public void cancel() {
+                        connection.eventLoop().execute(InProcessCall.this::onCancel);
+                    }
+                });
+        service = handler.startCall(this, headers);
+        onReady();
+        deliver();
+        var _ =
+                connection
+                        .lost()
+                        .thenRun(() -> {
+                            client.onLost();
+                            onCancel();
+                        });
+    }
+
+    private void onReady() {
+        if (service != null && isActive()) {
+            service.onReady();
+        }
+    }
+
+    private boolean isActive() {
+        return !isOver.get() && !isCancelled;
+    }
+
+    /// Passes on the requests that the service has asked for.
+    private void deliver() {
+        while (service != null && isActive() && !requests.isEmpty() && wanted.get() > 0) {
+            wanted.decrementAndGet();
+            service.onMessage(requests.remove());
+        }
+        if (service != null && isActive() && requests.isEmpty() && !isComplete) {
+            isComplete = true;
+            // Methods with one request are called now.
+            memory.run(service::onHalfClose);
+        }
+    }
+
+    /// The service still ends the call. Until then, its request takes up memory.
+    private void onCancel() {
+        if (service != null && isActive()) {
+            isCancelled = true;
+            service.onCancel();
+        }
+    }
+
+    @Override
+    public void request(int count) {
+        wanted.addAndGet(count);
+        if (service != null) {
+            connection.eventLoop().execute(this::deliver);
+        }
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {}
+
+    @Override
+    public boolean isReady() {
+        return isActive() && client.isReady();
+    }
+
+    @Override
+    public void sendMessage(A message) {
+        if (!isOver.get()) {
+            client.onMessage(message);
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (isOver.compareAndSet(false, true)) {
+            client.onEnd(status);
+            connection
+                    .eventLoop()
+                    .execute(() -> {
+                        if (service != null && !isCancelled) {
+                            service.onComplete();
+                        }
+                    });
+        }
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        var attributes = Attributes.newBuilder();
+        if (connection.client() != null) {
+            attributes.set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.client());
+        }
+        if (connection.session() != null) {
+            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, connection.session());
+        }
+        return attributes.build();
+    }
+
+    @Override
+    public MethodDescriptor<Q, A> getMethodDescriptor() {
+        return method;
+    }
+}

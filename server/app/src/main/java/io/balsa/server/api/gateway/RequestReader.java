@@ -1,0 +1,239 @@
+package io.balsa.server.api.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/// Reads protobuf messages from JSON, and says where something is wrong.
+///
+/// Like etcd, it takes names as in the .proto files and in camel case, numbers as text, enums by
+/// name and number, and ignores unknown fields. Protobuf's own `JsonFormat` also takes what is no
+/// JSON, and does not say which field is wrong.
+final class RequestReader {
+    /// The most fields, values and brackets in a request. A transaction with 10,000 operations has
+    /// fewer. Many empty messages would take up much more memory than their JSON.
+    private static final int TOKENS_MAX = 200_000;
+
+    private static final int DEPTH_MAX = 100;
+
+    private static final JsonFactory JSON =
+            JsonFactory.builder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder()
+                                    .maxTokenCount(TOKENS_MAX)
+                                    .maxNestingDepth(DEPTH_MAX)
+                                    .build())
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .build();
+
+    private final JsonParser json;
+
+    private RequestReader(JsonParser json) {
+        this.json = json;
+    }
+
+    /// All messages in a body, one after the other.
+    static List<Message> read(ByteBuffer body, Message prototype) throws BadRequest {
+        var messages = new ArrayList<Message>();
+        try (var json = JSON.createParser(Json.text(body))) {
+            var reader = new RequestReader(json);
+            while (json.nextToken() != null) {
+                var message = prototype.newBuilderForType();
+                if (json.currentToken() != JsonToken.VALUE_NULL) {
+                    reader.fill(message);
+                }
+                messages.add(message.build());
+            }
+            return messages;
+        } catch (JsonProcessingException broken) {
+            throw Json.malformed(broken);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private void fill(Message.Builder message) throws IOException, BadRequest {
+        if (json.currentToken() != JsonToken.START_OBJECT) {
+            throw wrong("an object");
+        }
+        while (json.nextToken() != JsonToken.END_OBJECT) {
+            var field = field(message.getDescriptorForType(), json.currentName());
+            json.nextToken();
+            if (field == null) {
+                json.skipChildren();
+            } else if (json.currentToken() != JsonToken.VALUE_NULL) {
+                set(message, field);
+            }
+        }
+    }
+
+    private static @Nullable FieldDescriptor field(Descriptor type, String name) {
+        var field = type.findFieldByName(name);
+        if (field != null) {
+            return field;
+        }
+        for (var other : type.getFields()) {
+            if (other.getJsonName().equals(name)) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    private void set(Message.Builder message, FieldDescriptor field)
+            throws IOException, BadRequest {
+        var choice = field.getContainingOneof();
+        if (choice != null && message.hasOneof(choice)) {
+            throw wrong(
+                    "left out, because \"%s\" is there"
+                            .formatted(message.getOneofFieldDescriptor(choice).getName()));
+        }
+        if (!field.isRepeated()) {
+            message.setField(field, value(message, field));
+            return;
+        }
+        if (json.currentToken() != JsonToken.START_ARRAY) {
+            throw wrong("an array");
+        }
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            message.addRepeatedField(field, value(message, field));
+        }
+    }
+
+    private Object value(Message.Builder message, FieldDescriptor field)
+            throws IOException, BadRequest {
+        return switch (field.getJavaType()) {
+            case INT -> (int) integer(Integer.MIN_VALUE, Integer.MAX_VALUE);
+            case LONG ->
+                    field.getType() == FieldDescriptor.Type.UINT64
+                            ? unsigned()
+                            : integer(Long.MIN_VALUE, Long.MAX_VALUE);
+            case BOOLEAN -> flag();
+            case STRING -> string();
+            case BYTE_STRING -> bytes();
+            case ENUM -> constant(field.getEnumType());
+            case MESSAGE -> {
+                var value = message.newBuilderForField(field);
+                fill(value);
+                yield value.build();
+            }
+            case FLOAT, DOUBLE ->
+                    throw new IllegalStateException("etcd has no such field: " + field);
+        };
+    }
+
+    private long integer(long min, long max) throws IOException, BadRequest {
+        try {
+            var value = Long.parseLong(digits());
+            if (value >= min && value <= max) {
+                return value;
+            }
+        } catch (NumberFormatException _) {
+            // It is no number, or has too many digits.
+        }
+        throw wrong("an integer from %d to %d".formatted(min, max));
+    }
+
+    private long unsigned() throws IOException, BadRequest {
+        try {
+            return Long.parseUnsignedLong(digits());
+        } catch (NumberFormatException _) {
+            throw wrong("an integer from 0 to " + Long.toUnsignedString(-1));
+        }
+    }
+
+    /// Many languages cannot express 64 bits as a number in JSON, so text is also accepted.
+    private String digits() throws IOException, BadRequest {
+        return json.currentToken() == JsonToken.VALUE_NUMBER_INT
+                ? json.getText()
+                : text("an integer");
+    }
+
+    private boolean flag() throws BadRequest {
+        return switch (json.currentToken()) {
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            default -> throw wrong("true or false");
+        };
+    }
+
+    private String text(String expected) throws IOException, BadRequest {
+        if (json.currentToken() != JsonToken.VALUE_STRING) {
+            throw wrong(expected);
+        }
+        return json.getText();
+    }
+
+    /// Half of a surrogate pair has no UTF-8, and would become a question mark.
+    private String string() throws IOException, BadRequest {
+        var text = text("a string");
+        if (!UTF_8.newEncoder().canEncode(text)) {
+            throw wrong("valid Unicode");
+        }
+        return text;
+    }
+
+    /// Both alphabets are accepted, and the padding may be missing.
+    private ByteString bytes() throws IOException, BadRequest {
+        var text = text("a string in Base64");
+        var isForUrls = text.indexOf('-') >= 0 || text.indexOf('_') >= 0;
+        var alphabet = isForUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
+        try {
+            return UnsafeByteOperations.unsafeWrap(alphabet.decode(text));
+        } catch (IllegalArgumentException _) {
+            throw wrong("a string in Base64");
+        }
+    }
+
+    private EnumValueDescriptor constant(EnumDescriptor type) throws IOException, BadRequest {
+        if (json.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            return type.findValueByNumberCreatingIfUnknown(
+                    (int) integer(Integer.MIN_VALUE, Integer.MAX_VALUE));
+        }
+        var names =
+                type.getValues().stream().map(EnumValueDescriptor::getName).collect(joining(", "));
+        var known = type.findValueByName(text("one of " + names));
+        if (known == null) {
+            throw wrong("one of " + names);
+        }
+        return known;
+    }
+
+    /// The current value is not what its field needs.
+    private BadRequest wrong(String expected) {
+        var place = json.currentTokenLocation();
+        var name = json.getParsingContext().pathAsPointer().toString();
+        return new BadRequest(
+                "line %d, column %d: %s must be %s"
+                        .formatted(
+                                place.getLineNr(),
+                                place.getColumnNr(),
+                                name.isEmpty() ? "the body" : name,
+                                expected));
+    }
+}

@@ -1,0 +1,198 @@
+package io.balsa.server.api.gateway;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.api.gateway.InProcessCall.Service;
+import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.UnexpectedErrorLog;
+import io.balsa.server.net.http.HttpConnection;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The response to a call with any number of answers. Each is one line, as in
+/// `{"result":{"created":true}}`, and one chunk, because some clients parse each chunk by itself.
+///
+/// The HTTP status is sent with the first answer, so a call that fails at once gets that of its
+/// error.
+final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
+    private static final UnexpectedErrorLog UNEXPECTED =
+            new UnexpectedErrorLog(LoggerFactory.getLogger(ResponseStream.class));
+
+    /// If more waits to become JSON, the service has to wait.
+    private static final int PENDING_BYTES_MAX = 64 << 10;
+
+    /// A client repeats a stream when the member is unavailable, and gives up after other failures.
+    private static final Status NO_MEMORY =
+            Status.UNAVAILABLE.withDescription(
+                    "answers that wait to be read take up all memory that they may"
+                            + " (limits.answer_heap_percent): ask again soon, or another member");
+
+    private static final byte[] BEFORE = "{\"result\":".getBytes(US_ASCII);
+    private static final byte[] AFTER = "}\n".getBytes(US_ASCII);
+
+    private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+
+    /// The body, as soon as the client gets the head of the response.
+    private final CompletableFuture<Output> body = new CompletableFuture<>();
+
+    private final AnswerWriter<A> answers;
+    private final Caller caller;
+    private final HttpConnection connection;
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private volatile boolean isServiceWaiting;
+    private volatile @Nullable Service service;
+
+    /// The last step of sending. Each step begins when the one before it has ended.
+    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+
+    /// Used by these steps only.
+    private boolean isOver;
+
+    ResponseStream(AnswerWriter<A> answers, Caller caller, HttpConnection connection) {
+        this.connection = connection;
+        this.caller = caller;
+        this.answers = answers;
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> response() {
+        return response;
+    }
+
+    @Override
+    public void onStart(Service called) {
+        service = called;
+    }
+
+    @Override
+    public void begin(Output output) {
+        body.complete(output);
+    }
+
+    /// The connection has ended. Nobody waits for its body any more.
+    @Override
+    public void onLost() {
+        body.cancel(false);
+        response.complete(GatewayErrors.response(Status.CANCELLED));
+    }
+
+    @Override
+    public boolean isReady() {
+        if (hasRoom()) {
+            return true;
+        }
+        isServiceWaiting = true;
+        return hasRoom();
+    }
+
+    private boolean hasRoom() {
+        return pendingBytes.get() < PENDING_BYTES_MAX
+                && (!body.isDone() || body.isCancelled() || body.join().isWritable());
+    }
+
+    @Override
+    public void onWritable() {
+        if (isServiceWaiting && hasRoom()) {
+            isServiceWaiting = false;
+            requireNonNull(service).resume();
+        }
+    }
+
+    /// A message counts as the client's memory while it waits to become JSON.
+    @Override
+    public void onMessage(A message) {
+        var bytes = answers.size(message);
+        pendingBytes.addAndGet(bytes);
+        var release = connection.reserve().apply(bytes).orElse(null);
+        if (release == null) {
+            then(this::endWithoutMemory);
+            return;
+        }
+        then(
+                () -> {
+                    response.complete(HttpResponse.streamed(200, "application/json", this));
+                    var line = line(answers.json(message, caller).join());
+                    release.run();
+                    if (!body.join().write(line)) {
+                        endWithoutMemory();
+                    }
+                    pendingBytes.addAndGet(-bytes);
+                    onWritable();
+                },
+                release);
+    }
+
+    private void endWithoutMemory() {
+        requireNonNull(service).cancel();
+        end(NO_MEMORY);
+    }
+
+    private static ByteBuffer line(byte[] answer) {
+        var line = ByteBuffer.allocate(BEFORE.length + answer.length + AFTER.length);
+        return line.put(BEFORE).put(answer).put(AFTER).flip();
+    }
+
+    @Override
+    public void onEnd(Status status) {
+        then(() -> end(status));
+    }
+
+    private void end(Status status) {
+        isOver = true;
+        if (!response.isDone()) {
+            response.complete(
+                    status.isOk() ? HttpResponse.json(200, "") : GatewayErrors.response(status));
+            return;
+        }
+        if (!status.isOk()) {
+            body.join().write(GatewayErrors.inStream(status));
+        }
+        body.join().end();
+    }
+
+    private void then(Runnable step) {
+        then(step, () -> {});
+    }
+
+    /// JSON is not created on the threads of the services.
+    ///
+    /// @param cleanup runs also if the step is skipped or fails
+    private synchronized void then(Runnable step, Runnable cleanup) {
+        last =
+                last.thenRunAsync(() -> run(step), Thread::startVirtualThread)
+                        .whenComplete((_, _) -> cleanup.run());
+    }
+
+    private void run(Runnable step) {
+        if (isOver || body.isCancelled()) {
+            return;
+        }
+        try {
+            step.run();
+        } catch (CancellationException _) {
+            isOver = true; // The client has left meanwhile.
+        } catch (RuntimeException failure) {
+            requireNonNull(service).cancel();
+            if (FailureCauses.of(failure) instanceof RequestFailure dropped) {
+                end(GatewayErrors.dropped(dropped));
+            } else {
+                UNEXPECTED.log("could not send an answer as JSON", failure);
+                end(CallErrorInterceptor.BUG);
+            }
+        }
+    }
+}

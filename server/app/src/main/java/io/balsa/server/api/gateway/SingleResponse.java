@@ -1,0 +1,52 @@
+package io.balsa.server.api.gateway;
+
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.store.Caller;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// The response to a call with one answer.
+final class SingleResponse<A> implements InProcessCall.Client<A> {
+    private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    private final AnswerWriter<A> answers;
+    private final Caller caller;
+    private volatile @Nullable A answer;
+
+    SingleResponse(AnswerWriter<A> answers, Caller caller) {
+        this.caller = caller;
+        this.answers = answers;
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> response() {
+        return response;
+    }
+
+    @Override
+    public void onMessage(A message) {
+        answer = message;
+    }
+
+    /// JSON is not created on the thread that applies commands.
+    @Override
+    public void onEnd(Status status) {
+        var message = answer;
+        if (!status.isOk() || message == null) {
+            response.complete(GatewayErrors.response(status));
+        } else {
+            var _ =
+                    answers.json(message, caller)
+                            .whenComplete((json, failure) -> {
+                                if (failure == null) {
+                                    response.complete(HttpResponse.json(200, json));
+                                } else {
+                                    response.completeExceptionally(failure);
+                                }
+                            });
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.balsa.server.api.keys;
+
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.RequestFailure.Outcome;
+
+/// `{"error":"…"}` with a status for the kind of failure. If the request was accepted first, also
+/// says whether it may have been carried out.
+final class KeyErrors {
+
+    private KeyErrors() {}
+
+    static HttpResponse response(int status, RequestFailure failure) {
+        return Json.response(
+                status,
+                body -> {
+                    body.put("error", failure.getMessage());
+                    if (failure.outcome() != Outcome.REFUSED) {
+                        body.put("may_have_happened", failure.mayHaveHappened());
+                    }
+                });
+    }
+}

@@ -1,0 +1,132 @@
+package io.balsa.server.api.keys;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.mvcc.OrderedPairs;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.net.http.JsonFields;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.Requirement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/// `POST /storage/search` with `{"prefix":"YXBwLw==","text":"eA==","values":true}`, in Base64: the
+/// keys that begin with `prefix` and contain `text` behind it, or whose value does. A local read.
+///
+/// An answer takes a fraction of a second, however many keys there are. The next one goes on `from`
+/// where it ended.
+record KeySearch(ReplicatedStore store) implements HttpApi.Route {
+    private static final int FOUND_MAX = 200;
+    private static final int FOUND_BYTES_MAX = 1 << 20;
+
+    /// What one request covers.
+    private static final long BYTES_MAX = 64 << 20;
+
+    /// What passing a key-value costs, in bytes that could be searched meanwhile.
+    private static final int PAIR_BYTES = 100;
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var fields = Json.fields(request.body());
+        var prefix = bytes(fields, "prefix");
+        var from = bytes(fields, "from");
+        var wanted =
+                new Wanted(
+                        prefix.size(),
+                        new SubstringSearch(bytes(fields, "text").array()),
+                        fields.flag("values", false));
+        fields.finish();
+        var all = KeyRange.prefix(prefix);
+        var rest = new KeyRange(from.compareTo(all.key()) > 0 ? from : all.key(), all.end());
+        var requirement = Requirement.toRead(all);
+        return Request.of(call ->
+                        store.scan(
+                                call,
+                                requirement,
+                                pairs -> {
+                                    var search = new Search(wanted);
+                                    pairs.scan(rest, search);
+                                    return search.response();
+                                }))
+                .requiring(requirement)
+                .loggedAs(AuditEvent.read("search", all));
+    }
+
+    private static Bytes bytes(JsonFields fields, String name) throws BadRequest {
+        try {
+            return fields.has(name)
+                    ? Bytes.owning(Base64.getDecoder().decode(fields.text(name)))
+                    : Bytes.EMPTY;
+        } catch (IllegalArgumentException _) {
+            throw new BadRequest("\"%s\" must be in Base64".formatted(name));
+        }
+    }
+
+    private record Wanted(int prefixBytes, SubstringSearch text, boolean isInValues) {
+        boolean matches(KeyValue pair) {
+            return text.occursIn(pair.key().array(), prefixBytes)
+                    || (isInValues && text.occursIn(pair.value().array(), 0));
+        }
+
+        long cost(KeyValue pair) {
+            return PAIR_BYTES + (isInValues ? pair.bytes() : pair.key().size());
+        }
+    }
+
+    /// One request's part of a search.
+    private static final class Search implements OrderedPairs.Visitor {
+        private final Wanted wanted;
+        private final List<KeyValue> found = new ArrayList<>();
+        private long foundBytes;
+        private long seen;
+        private long bytes;
+        private @Nullable Bytes next;
+
+        Search(Wanted wanted) {
+            this.wanted = wanted;
+        }
+
+        @Override
+        public boolean visit(KeyValue pair) {
+            if (found.size() == FOUND_MAX || foundBytes > FOUND_BYTES_MAX || bytes > BYTES_MAX) {
+                next = pair.key();
+                return false;
+            }
+            seen++;
+            bytes += wanted.cost(pair);
+            if (wanted.matches(pair)) {
+                found.add(pair.withoutValue());
+                foundBytes += pair.key().size();
+            }
+            return true;
+        }
+
+        HttpResponse response() {
+            return Json.response(
+                    200,
+                    body -> {
+                        var list = body.putArray("found");
+                        for (var pair : found) {
+                            list.addObject()
+                                    .put("key", pair.key().array())
+                                    .put("mod_revision", pair.modRevision());
+                        }
+                        body.put("seen", seen);
+                        if (next != null) {
+                            body.put("next", next.array());
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.balsa.server.api.keys;
+
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.pipeline.Request;
+
+/// `GET /leases`: how many leases there are, and the first ones with their times and first keys, in
+/// Base64. With etcd's API, each lease would be a request.
+record LeaseList(Leases leases) implements HttpApi.Route {
+    private static final int LEASES_MAX = 500;
+    private static final int KEYS_MAX = 10;
+
+    @Override
+    public Request<HttpResponse> request(HttpRequest request) {
+        // One key more shows that there are more.
+        return leases.some(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
+    }
+
+    private static HttpResponse form(Leases.Some some) {
+        return Json.response(
+                200,
+                body -> {
+                    var list = body.put("total", some.total()).putArray("leases");
+                    some.leases()
+                            .forEach((id, lease) -> {
+                                var each =
+                                        list.addObject()
+                                                .put("id", Long.toString(id))
+                                                .put("ttl_ms", lease.ttlMillis())
+                                                .put("remaining_ms", lease.remainingMillis())
+                                                .put("more", lease.keys().size() > KEYS_MAX);
+                                var keys = each.putArray("keys");
+                                lease.keys().stream()
+                                        .limit(KEYS_MAX)
+                                        .forEach(key -> keys.add(key.array()));
+                            });
+                });
+    }
+}

@@ -1,0 +1,63 @@
+package io.balsa.server.api.keys;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.Json;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+
+import java.util.Base64;
+
+/// The routes below `/kv/{key}`.
+record SingleKey(StoreRequests requests) {
+
+    /// `GET`: responds with `{"value":"…"}`, the value in Base64. Linearizable, or with
+    /// `?consistency=local` what this member has applied.
+    Request<HttpResponse> read(HttpRequest request) throws BadRequest {
+        var key = request.variable("key");
+        return requests.read(RangeQuery.of(KeyRange.of(Bytes.of(key))), consistency(request))
+                .map(answer -> value(key, (RangeResult) answer.result()));
+    }
+
+    private static Consistency consistency(HttpRequest request) throws BadRequest {
+        return switch (request.parameter("consistency").orElse("linearizable")) {
+            case "linearizable" -> Consistency.LINEARIZABLE;
+            case "local" -> Consistency.LOCAL;
+            default -> throw new BadRequest("consistency is linearizable or local");
+        };
+    }
+
+    private static HttpResponse value(String key, RangeResult result) {
+        if (result.pairs().isEmpty()) {
+            return HttpResponse.error(404, "Key '%s' not found".formatted(key));
+        }
+        var value = Base64.getEncoder().encodeToString(result.pairs().getFirst().value().array());
+        return Json.response(200, body -> body.put("value", value));
+    }
+
+    /// `POST`: sets the key to the bytes of the body.
+    Request<HttpResponse> put(HttpRequest request) {
+        var key = request.variable("key");
+        return requests.write(
+                        new Operation.Put(Bytes.of(key), Bytes.copyOf(request.body()), false), null)
+                .map(_ -> message("Key '%s' updated successfully".formatted(key)));
+    }
+
+    /// `DELETE`: deletes the key. It is no error if the key does not exist.
+    Request<HttpResponse> delete(HttpRequest request) {
+        var key = request.variable("key");
+        return requests.write(new Operation.DeleteRange(KeyRange.of(Bytes.of(key)), false), null)
+                .map(_ -> message("Key '%s' deleted successfully".formatted(key)));
+    }
+
+    private static HttpResponse message(String text) {
+        return Json.response(200, body -> body.put("message", text));
+    }
+}

@@ -1,7 +1,0 @@
-/// Who a client is: passwords, tokens, certificates and the admin token.
-///
-/// Start with [Authenticator]. What a client may do is decided in `io.balsa.server.pipeline`.
-@NullMarked
-package io.balsa.server.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package io.balsa.server.console;
+
+import io.balsa.server.Sha256;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+
+/// A file of the console in memory, also compressed.
+///
+/// @param tag changes with the content (RFC 9110 §8.8.3)
+record ConsoleFile(String contentType, String tag, ByteBuffer plain, ByteBuffer compressed) {
+    private static final int TAG_BYTES = 12;
+
+    static ConsoleFile of(String contentType, byte[] content) {
+        return new ConsoleFile(
+                contentType,
+                tag(content),
+                ByteBuffer.wrap(content),
+                ByteBuffer.wrap(compressed(content)));
+    }
+
+    /// @param isForever may the browser keep it for ever? Otherwise it asks each time, and gets the
+    ///   file only if it has changed
+    HttpResponse answer(HttpRequest request, boolean isForever) {
+        var takesCompressed = request.header("accept-encoding").orElse("").contains("gzip");
+        var body = takesCompressed ? compressed : plain;
+        // Two forms of a file are two things to compare.
+        var ownTag = takesCompressed ? "\"%s-gzip\"".formatted(tag) : "\"%s\"".formatted(tag);
+        var caching = isForever ? "max-age=31536000, immutable" : "no-cache";
+        var headers = Map.of("etag", ownTag, "cache-control", caching, "vary", "accept-encoding");
+        if (request.header("if-none-match").orElse("").contains(ownTag)) {
+            return new HttpResponse(304, headers, ByteBuffer.allocate(0));
+        }
+        var answer = new HttpResponse(200, headers, body).with("content-type", contentType);
+        return takesCompressed ? answer.with("content-encoding", "gzip") : answer;
+    }
+
+    static String tag(byte[] content) {
+        return HexFormat.of().formatHex(Sha256.digest().digest(content), 0, TAG_BYTES);
+    }
+
+    private static byte[] compressed(byte[] content) {
+        var compressed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(compressed)) {
+            out.write(content);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return compressed.toByteArray();
+    }
+}

@@ -1,0 +1,215 @@
+package io.balsa.server.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Serves the files of the console under `/console/`.
+///
+/// The page may load files from this member alone, and send requests to the members of the group
+/// and nobody else. It runs no script and applies no style that is written in a document, so a
+/// value that is HTML stays text. No other page can show it in a frame.
+public final class ConsoleRoutes {
+    /// Files are read and compressed when somebody first asks for them.
+    private static final Executor ELSEWHERE = Thread::startVirtualThread;
+
+    private static final String INDEX = "index.html";
+    private static final String SETTINGS = "settings.json";
+
+    /// A comment of a script that begins a line, with two stars.
+    private static final Pattern DOCUMENTATION = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
+
+    /// The files in this package, except for [#SETTINGS].
+    static final List<String> OWN_FILES =
+            List.of(
+                    INDEX,
+                    "access.js",
+                    "actions.js",
+                    "activity.js",
+                    "api.js",
+                    "audit.js",
+                    "bytes.js",
+                    "charts.js",
+                    "chinese.js",
+                    "difference.js",
+                    "entry.js",
+                    "events.js",
+                    "folders.js",
+                    "history.js",
+                    "icon.svg",
+                    "keys.js",
+                    "leases.js",
+                    "locks.js",
+                    "main.js",
+                    "measurements.js",
+                    "members.js",
+                    "overview.js",
+                    "parts.js",
+                    "permissions.js",
+                    "place.js",
+                    "queues.js",
+                    "services.js",
+                    "storage.js",
+                    "style.css",
+                    "times.js",
+                    "transaction.js",
+                    "watch.js",
+                    "words.js");
+
+    /// Files of libraries, as they were published: name and resource.
+    static final Map<String, String> LIBRARIES =
+            Map.of(
+                    "preact.js",
+                    "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js",
+                    "uplot.js",
+                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.iife.min.js",
+                    "uplot.css",
+                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css");
+
+    private static final Map<String, String> CONTENT_TYPES =
+            Map.of(
+                    "html", "text/html; charset=utf-8",
+                    "js", "text/javascript; charset=utf-8",
+                    "css", "text/css; charset=utf-8",
+                    "svg", "image/svg+xml");
+
+    private final Map<String, CompletableFuture<ConsoleFile>> files = new ConcurrentHashMap<>();
+    private final Supplier<? extends Collection<String>> members;
+
+    /// Of the files; not known until somebody asks for the page.
+    private final AtomicReference<String> version = new AtomicReference<>("unknown");
+
+    private ConsoleRoutes(
+            ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
+        this.members = members;
+        var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
+        var settings =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("changes", mode == ConsoleMode.ON)
+                        .put("version", version == null ? "" : version)
+                        .put("cluster", cluster)
+                        .toString();
+        files.put(
+                SETTINGS,
+                CompletableFuture.completedFuture(
+                        ConsoleFile.of("application/json", settings.getBytes(UTF_8))));
+    }
+
+    /// Adds the routes of the console.
+    ///
+    /// @param cluster its name
+    /// @param members where the members are, as in `http://10.0.0.1:*`
+    public static void addTo(
+            HttpApi routes,
+            ConsoleMode mode,
+            String cluster,
+            Supplier<? extends Collection<String>> members) {
+        if (mode == ConsoleMode.OFF) {
+            return;
+        }
+        var console = new ConsoleRoutes(mode, cluster, members);
+        routes.onHandler(HttpMethod.GET, "/", _ -> redirect("console/"));
+        routes.onHandler(HttpMethod.GET, "/console", _ -> redirect("console/"));
+        routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);
+    }
+
+    /// The target is relative, so it is right behind a proxy with a path of its own, too.
+    private static CompletionStage<HttpResponse> redirect(String target) {
+        return completedStage(
+                new HttpResponse(302, Map.of("location", target), ByteBuffer.allocate(0)));
+    }
+
+    private CompletionStage<HttpResponse> file(HttpRequest request) {
+        var path = request.variable("file");
+        var folder = path.substring(0, path.indexOf('/') + 1);
+        var name = path.equals(folder) ? INDEX : path.substring(folder.length());
+        if (!OWN_FILES.contains(name) && !LIBRARIES.containsKey(name) && !name.equals(SETTINGS)) {
+            return completedStage(HttpResponse.error(404, "the console has no file " + name));
+        }
+        var isForever = folder.equals(version.get() + "/");
+        return files.computeIfAbsent(
+                        name, _ -> CompletableFuture.supplyAsync(() -> load(name), ELSEWHERE))
+                .thenApply(file -> secured(file.answer(request, isForever)));
+    }
+
+    private ConsoleFile load(String name) {
+        var type = CONTENT_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+        var isOwnScript = name.endsWith(".js") && OWN_FILES.contains(name);
+        var content = isOwnScript ? withoutDocumentation(read(name)) : read(name);
+        return ConsoleFile.of(String.valueOf(type), name.equals(INDEX) ? linked(content) : content);
+    }
+
+    /// Browsers need not load what is written for people. Lines keep their numbers, so that an
+    /// error in a browser names the line of the source.
+    private static byte[] withoutDocumentation(byte[] script) {
+        return DOCUMENTATION
+                .matcher(new String(script, UTF_8))
+                .replaceAll(comment -> comment.group().replaceAll("[^\n]", ""))
+                .getBytes(UTF_8);
+    }
+
+    /// The links of the page lead to a folder that is named after the content of all files. So
+    /// browsers can keep them for ever, and need not ask for each.
+    private byte[] linked(byte[] page) {
+        var all = new ByteArrayOutputStream();
+        Stream.concat(OWN_FILES.stream(), LIBRARIES.keySet().stream().sorted())
+                .forEach(name -> all.writeBytes(read(name)));
+        version.set(ConsoleFile.tag(all.toByteArray()));
+        return new String(page, UTF_8)
+                .replace("\"version/", "\"%s/".formatted(version))
+                .getBytes(UTF_8);
+    }
+
+    private static byte[] read(String name) {
+        var resource = LIBRARIES.getOrDefault(name, name);
+        try (var in = ConsoleRoutes.class.getResourceAsStream(resource)) {
+            if (in == null) {
+                throw new IllegalStateException("the class path has no " + resource);
+            }
+            return in.readAllBytes();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private HttpResponse secured(HttpResponse answer) {
+        // In a policy, an IPv6 address cannot be written.
+        var sites =
+                members.get().stream().filter(site -> !site.contains("[")).collect(joining(" "));
+        var policy =
+                """
+                default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+                connect-src 'self' %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\
+                """
+                        .formatted(sites);
+        return answer.with("content-security-policy", policy)
+                .with("x-content-type-options", "nosniff")
+                .with("x-frame-options", "DENY")
+                .with("referrer-policy", "no-referrer")
+                .with("cross-origin-opener-policy", "same-origin");
+    }
+}

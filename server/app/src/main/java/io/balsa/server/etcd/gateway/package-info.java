@@ -1,8 +1,0 @@
-/// etcd's HTTP API: the calls of its gRPC services as JSON.
-///
-/// Start with [Gateway]. Both APIs use the same services, so they cannot differ in what a call
-/// does.
-@NullMarked
-package io.balsa.server.etcd.gateway;
-
-import org.jspecify.annotations.NullMarked;

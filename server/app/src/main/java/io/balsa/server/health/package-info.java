@@ -1,7 +1,0 @@
-/// Health checks: can the member serve requests, and do its process and its disk work?
-///
-/// Start with [Readiness], [ApplyProbe] and [DiskProbe].
-@NullMarked
-package io.balsa.server.health;
-
-import org.jspecify.annotations.NullMarked;

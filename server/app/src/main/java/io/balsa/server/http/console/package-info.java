@@ -1,8 +1,0 @@
-/// The web console: a page that shows the cluster and changes it, with the public APIs alone.
-///
-/// [io.balsa.server.http.console.ConsoleRoutes] serves it. The page itself is among the resources
-/// of this package; start with `main.js`.
-@NullMarked
-package io.balsa.server.http.console;
-
-import org.jspecify.annotations.NullMarked;

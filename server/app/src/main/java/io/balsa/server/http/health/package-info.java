@@ -1,7 +1,0 @@
-/// Routes for the health, the readiness and the status of a member.
-///
-/// Start with [HealthRoutes].
-@NullMarked
-package io.balsa.server.http.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/// Routes for single keys, with values of any bytes.
-///
-/// Start with [KeyRoutes].
-@NullMarked
-package io.balsa.server.http.keys;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The description of all HTTP routes, as an OpenAPI 3.1 document.
-@NullMarked
-package io.balsa.server.http.openapi;
-
-import org.jspecify.annotations.NullMarked;

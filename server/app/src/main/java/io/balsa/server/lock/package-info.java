@@ -1,8 +1,0 @@
-/// Locks and elections, for all APIs.
-///
-/// Start at [Locks], which describes the queue of a lock. An [LockAttempt] is one client in it.
-/// [ClientElections] are locks whose holder has a value that others can read.
-@NullMarked
-package io.balsa.server.lock;
-
-import org.jspecify.annotations.NullMarked;

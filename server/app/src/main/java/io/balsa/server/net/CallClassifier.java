@@ -1,0 +1,40 @@
+package io.balsa.server.net;
+
+import java.net.InetSocketAddress;
+
+/// Decides whose budgets a call or HTTP request uses. It grants no permission.
+@FunctionalInterface
+public interface CallClassifier {
+    /// Trusts everybody, and takes each IP address for one owner.
+    CallClassifier BY_ADDRESS =
+            (_, credentials) ->
+                    new Classification(
+                            credentials.address() instanceof InetSocketAddress socket
+                                    ? socket.getAddress()
+                                    : "unknown address",
+                            true,
+                            Reserve.NONE);
+
+    /// Called once, on an event loop, when the headers have arrived. It must be cheap.
+    ///
+    /// @param endpoint the full name of a gRPC method, or an HTTP method and the actual path, such
+    ///   as `GET /kv/a`
+    Classification classify(String endpoint, Credentials credentials);
+
+    /// Whose budgets a request uses, and which.
+    ///
+    /// @param owner equal owners are one principal
+    /// @param isTrusted false for an unauthenticated client while authentication is enabled. All of
+    ///   those together get a quarter of each budget
+    record Classification(Object owner, boolean isTrusted, Reserve reserve) {}
+
+    /// The kinds of work that have budgets of their own.
+    enum Reserve {
+        /// Ordinary work.
+        NONE,
+        /// Lease keep-alives.
+        RENEWAL,
+        /// Health checks.
+        PROBE
+    }
+}

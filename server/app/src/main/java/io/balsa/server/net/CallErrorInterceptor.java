@@ -1,0 +1,123 @@
+package io.balsa.server.net;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+
+import io.balsa.kv.store.Problem;
+import io.balsa.wire.etcd.KVGrpc;
+import io.grpc.BindableService;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.Marshaller;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/// Answers gRPC calls that fail outside of their service: unreadable messages with
+/// `INVALID_ARGUMENT`, bugs with `INTERNAL`. gRPC itself would answer `UNKNOWN`, and log a stack
+/// trace for each.
+public final class CallErrorInterceptor implements ServerInterceptor {
+    /// What the client of a call gets that fails because of a bug.
+    public static final Status BUG =
+            Status.INTERNAL.withDescription("internal error, see the log of this member");
+
+    private static final UnexpectedErrorLog UNEXPECTED =
+            new UnexpectedErrorLog(LoggerFactory.getLogger(CallErrorInterceptor.class));
+
+    /// Wraps a service. Its messages are decoded inside the wrapper, so that unreadable ones are
+    /// noticed here.
+    public static ServerServiceDefinition around(BindableService service) {
+        var ofBytes = ServerInterceptors.useMarshalledMessages(service.bindService(), new Bytes());
+        return ServerInterceptors.intercept(ofBytes, new CallErrorInterceptor());
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return new Answering<>(call, next.startCall(call, headers));
+    }
+
+    private Status status(String method, RuntimeException failure) {
+        if (failure instanceof StatusRuntimeException known) {
+            return known.getCause() instanceof InvalidProtocolBufferException broken
+                    ? malformed(method, broken)
+                    : known.getStatus();
+        }
+        UNEXPECTED.log("could not answer " + method, failure);
+        return BUG;
+    }
+
+    /// The error for a message that cannot be decoded.
+    public static Status malformed(String method, IOException broken) {
+        return Status.INVALID_ARGUMENT.withDescription(description(method, broken));
+    }
+
+    /// Protobuf gives up on a very deep transaction before the service can refuse it. Only the text
+    /// of its exception tells that from other failures.
+    private static String description(String method, IOException broken) {
+        var reason = String.valueOf(broken.getMessage());
+        var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
+        return isTransaction && reason.contains("too many levels of nesting")
+                ? "etcdserver: " + Problem.TOO_DEEP.message()
+                : "this is no message of %s: %s".formatted(method, reason);
+    }
+
+    private final class Answering<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final ServerCall<Q, ?> call;
+        private boolean isOver;
+
+        Answering(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
+            super(listener);
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            answer(() -> super.onMessage(message));
+        }
+
+        @Override
+        public void onHalfClose() {
+            answer(super::onHalfClose);
+        }
+
+        @Override
+        public void onReady() {
+            answer(super::onReady);
+        }
+
+        private void answer(Runnable event) {
+            if (isOver) {
+                return;
+            }
+            try {
+                event.run();
+            } catch (RuntimeException failure) {
+                isOver = true;
+                var method = call.getMethodDescriptor().getFullMethodName();
+                call.close(status(method, failure), new Metadata());
+            }
+        }
+    }
+
+    /// Passes messages on as bytes, without a copy.
+    private static final class Bytes implements Marshaller<InputStream> {
+        @Override
+        public InputStream stream(InputStream message) {
+            return message;
+        }
+
+        @Override
+        public InputStream parse(InputStream message) {
+            return message;
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.balsa.server.net;
+
+import static java.util.Objects.requireNonNull;
+
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// Refuses gRPC calls and answers for which there is no memory ([CallMemory]), and ends calls whose
+/// requests do not arrive in time ([GrpcConnection]).
+final class CallMemoryInterceptor implements ServerInterceptor {
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        var memory = (CallMemory) RequestMemory.KEY.get();
+        var connection = requireNonNull(call.getAttributes().get(GrpcConnection.KEY));
+        var guarded = new Guarded<>(call, memory);
+        var isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
+        var method = call.getMethodDescriptor().getFullMethodName();
+        var owner =
+                connection.client().classify(method, Credentials.of(headers, call.getAttributes()));
+        var full =
+                memory.begin(
+                        connection, owner, isStream, why -> guarded.close(why, new Metadata()));
+        if (full != null) {
+            guarded.close(full, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        connection.await(memory);
+        if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+            call.setOnReadyThreshold(1); // Now it is ready if it has sent everything.
+        }
+        return new Arriving<>(next.startCall(guarded, headers), guarded, connection);
+    }
+
+    /// The call as its service sees it. If the call has ended or an answer was refused, further
+    /// messages of the service are dropped.
+    private static final class Guarded<Q, A> extends SimpleForwardingServerCall<Q, A> {
+        private final CallMemory memory;
+        private boolean isClosed;
+
+        Guarded(ServerCall<Q, A> call, CallMemory memory) {
+            super(call);
+            this.memory = memory;
+        }
+
+        /// Passes the complete request to the service, unless the call has ended. A service
+        /// finishes a single answer even if its client leaves, but not a stream.
+        synchronized boolean ask() {
+            var type = getMethodDescriptor().getType();
+            if (!isClosed && type == MethodType.UNARY) {
+                memory.asked();
+            } else if (!isClosed && type == MethodType.SERVER_STREAMING && !memory.stayOpen()) {
+                close(memory.openCallsFull(), new Metadata());
+            }
+            return !isClosed;
+        }
+
+        synchronized boolean isOver() {
+            return isClosed;
+        }
+
+        @Override
+        public synchronized boolean isReady() {
+            return super.isReady() || memory.mayAnswerAhead();
+        }
+
+        @Override
+        public synchronized void sendHeaders(Metadata headers) {
+            if (!isClosed) {
+                super.sendHeaders(headers);
+            }
+        }
+
+        @Override
+        public synchronized void sendMessage(A message) {
+            if (isClosed) {
+                return;
+            }
+            var bytes = size(message);
+            if (memory.answer(bytes, super.isReady())) {
+                super.sendMessage(message);
+            } else {
+                close(full(bytes), new Metadata());
+            }
+        }
+
+        /// A client repeats a stream when the member is unavailable, and gives up after other
+        /// failures.
+        private Status full(long bytes) {
+            var full = memory.answersFull(bytes);
+            return getMethodDescriptor().getType().serverSendsOneMessage()
+                    ? full
+                    : Status.UNAVAILABLE.withDescription(full.getDescription());
+        }
+
+        /// The size of the encoded message, computed without encoding it.
+        private long size(A message) {
+            try (var stream = getMethodDescriptor().streamResponse(message)) {
+                return stream.available();
+            } catch (IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+        }
+
+        @Override
+        public synchronized void close(Status status, Metadata trailers) {
+            if (!isClosed) {
+                isClosed = true;
+                memory.answered();
+                super.close(status, trailers);
+            }
+        }
+    }
+
+    /// Receives the client's messages.
+    private static final class Arriving<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final Guarded<Q, ?> call;
+        private final GrpcConnection connection;
+
+        Arriving(ServerCall.Listener<Q> service, Guarded<Q, ?> call, GrpcConnection connection) {
+            super(service);
+            this.call = call;
+            this.connection = connection;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            if (!call.isOver()) {
+                super.onMessage(message);
+            }
+            call.memory.handedOver();
+        }
+
+        @Override
+        public void onHalfClose() {
+            connection.ended(call.memory);
+            if (call.ask()) {
+                super.onHalfClose();
+            }
+        }
+
+        @Override
+        public void onCancel() {
+            connection.ended(call.memory);
+            super.onCancel();
+        }
+
+        @Override
+        public void onComplete() {
+            connection.ended(call.memory);
+            super.onComplete();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.balsa.server.net;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.limit.MemoryBudget;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultHttpContent;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// An HTTP response that is sent in parts ([StreamedBody]). It may last for days, so a client is
+/// judged by whether it reads anything at all.
+@SuppressWarnings("FutureReturnValueIgnored") // as in Http11Connection
+final class ChunkedResponse implements StreamedBody.Output {
+    private final ChannelHandlerContext context;
+    private final StreamedBody body;
+    private final MemoryBudget answers;
+    private final Runnable onEnd;
+    private final Future<?> timer;
+    private final AtomicInteger unsentParts = new AtomicInteger();
+    private volatile boolean isOver;
+
+    // Used by the event loop only.
+    private long sentParts;
+    private long sentBefore;
+    private boolean waitedBefore;
+
+    /// @param answerNanosMax a client that reads nothing for this time, and at most twice as long,
+    ///   is disconnected
+    /// @param onEnd runs on the event loop when the body is complete
+    ChunkedResponse(
+            ChannelHandlerContext context,
+            StreamedBody body,
+            MemoryBudget answers,
+            long answerNanosMax,
+            Runnable onEnd) {
+        this.context = context;
+        this.body = body;
+        this.answers = answers;
+        this.onEnd = onEnd;
+        this.timer =
+                context.executor()
+                        .scheduleWithFixedDelay(
+                                this::look, answerNanosMax, answerNanosMax, NANOSECONDS);
+    }
+
+    void begin() {
+        body.begin(this);
+    }
+
+    void onWritabilityChanged() {
+        if (isWritable()) {
+            body.onWritable();
+        }
+    }
+
+    /// The connection has ended, or the body.
+    void stop() {
+        isOver = true;
+        timer.cancel(false);
+    }
+
+    @Override
+    public boolean isWritable() {
+        return context.channel().isWritable();
+    }
+
+    @Override
+    public boolean write(ByteBuffer part) {
+        if (isOver) {
+            return true;
+        }
+        var room = answers.reservation();
+        if (!room.add(part.remaining())) {
+            return false;
+        }
+        unsentParts.incrementAndGet();
+        context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part)))
+                .addListener(_ -> {
+                    room.release();
+                    unsentParts.decrementAndGet();
+                    sentParts++;
+                });
+        return true;
+    }
+
+    @Override
+    public void end() {
+        if (!isOver) {
+            stop();
+            context.executor().execute(onEnd);
+        }
+    }
+
+    private void look() {
+        var waits = unsentParts.get() > 0;
+        if (waits && waitedBefore && sentParts == sentBefore) {
+            HttpResponses.cutOff(context);
+        }
+        waitedBefore = waits;
+        sentBefore = sentParts;
+    }
+}

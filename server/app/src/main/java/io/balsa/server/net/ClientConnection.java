@@ -1,0 +1,104 @@
+package io.balsa.server.net;
+
+import io.balsa.server.net.CallClassifier.Classification;
+import io.balsa.server.net.CallClassifier.Reserve;
+import io.balsa.server.net.limit.ConnectionLimit;
+import io.balsa.server.net.limit.MemoryBudget;
+import io.balsa.server.net.limit.ReadThrottle;
+import io.netty.channel.Channel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+
+/// Knows the owner of a connection of either protocol, and applies the limits that follow from it.
+///
+/// Each request is charged to its own owner. What belongs to no single request, such as buffers and
+/// incomplete heads, is charged to the owner of the connection: that of its latest request, where
+/// trusted requests take precedence, and then ordinary ones. Before the first request, it is the
+/// client's address, untrusted.
+///
+/// Belongs to the event loop of the connection.
+final class ClientConnection {
+    /// What all connections of a port share.
+    record Shared(
+            CallClassifier classifier,
+            PortMemory memory,
+            ConnectionLimit connections,
+            ReadThrottle.Pauses pauses) {
+        static Shared of(CallClassifier classifier, ClientPortLimits limits) {
+            return new Shared(
+                    classifier,
+                    PortMemory.of(limits.memory()),
+                    new ConnectionLimit(limits.connectionsMax()),
+                    new ReadThrottle.Pauses());
+        }
+    }
+
+    private final Shared port;
+    private final ReadThrottle throttle;
+    private final ConnectionLimit.@Nullable Slot slot;
+    private Classification owner;
+    private int precedence;
+    private MemoryBudget inputs;
+
+    /// Admits a new connection, which may displace another.
+    ClientConnection(Channel channel, Shared port) {
+        Object address =
+                channel.remoteAddress() instanceof InetSocketAddress socket
+                        ? socket.getAddress()
+                        : "unknown address";
+        this.port = port;
+        this.owner = new Classification(address, false, Reserve.NONE);
+        this.inputs = port.memory().inputs(owner);
+        this.throttle = new ReadThrottle(port.pauses(), owner);
+        channel.pipeline().addFirst(throttle);
+        var admitted = port.connections().admit(address, throttle::disconnect);
+        if (admitted != null) {
+            channel.closeFuture().addListener(_ -> port.connections().release(admitted));
+        }
+        this.slot = admitted;
+    }
+
+    /// Is it within the limit of connections?
+    boolean isAdmitted() {
+        return slot != null;
+    }
+
+    PortMemory memory() {
+        return port.memory();
+    }
+
+    ReadThrottle throttle() {
+        return throttle;
+    }
+
+    /// Classifies a request whose headers have arrived.
+    Classification classify(String endpoint, Credentials credentials) {
+        var call = port.classifier().classify(endpoint, credentials);
+        if (call.isTrusted() && slot != null) {
+            port.connections().trust(slot, call.owner());
+        }
+        var rank = (call.isTrusted() ? 2 : 0) + (call.reserve() == Reserve.NONE ? 1 : 0);
+        if (rank >= precedence) {
+            precedence = rank;
+            if (!call.equals(owner)) {
+                owner = call;
+                inputs = port.memory().inputs(call);
+                throttle.setOwner(call, call.isTrusted());
+            }
+        }
+        return call;
+    }
+
+    /// The budget for gRPC's buffers. It is the same object while the owner is the same.
+    MemoryBudget inputs() {
+        return inputs;
+    }
+
+    /// The budget for HTTP requests that are not classified yet. They never use a reserve.
+    MemoryBudget unclassifiedRequests() {
+        return port.memory()
+                .requests(new Classification(owner.owner(), owner.isTrusted(), Reserve.NONE));
+    }
+}

@@ -1,0 +1,209 @@
+package io.balsa.server.net;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.tls.netty.NettyTls;
+import io.grpc.BindableService;
+import io.grpc.Server;
+import io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The client port: gRPC services and an [HttpHandler] on one listening port.
+///
+/// With TLS, clients that offer both HTTP/1.1 and HTTP/2 in ALPN get HTTP/1.1. gRPC clients offer
+/// only HTTP/2 and get that.
+///
+/// Services and handler are called on event loops, so they must not block. They may answer from any
+/// thread.
+public final class ClientPort implements AutoCloseable {
+    /// The protocols to offer in ALPN, in order of preference.
+    public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_1_1, NettyTls.HTTP_2);
+
+    private static final int ACCEPT_BACKLOG_MAX = 1024;
+
+    /// What a connection may send before a service reads it. [CallMemory] does not count that, and
+    /// gRPC would let it grow to 8 MiB.
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    /// The shortest time between pings of a client. Clients may ping every 5 seconds, as in etcd.
+    /// But after a ping that was delayed the next one seems early, and gRPC closes an idle
+    /// connection at the third early one, however long ago the others were.
+    static final long KEEP_ALIVE_NANOS_MIN = SECONDS.toNanos(1);
+
+    /// A client may cancel all its calls twice within this time. One that resets more streams only
+    /// wants to keep the port busy.
+    private static final int RESETS_WINDOW_SECONDS = 10;
+
+    /// The time for closing connections after clients were disconnected.
+    private static final long CUT_OFF_NANOS = SECONDS.toNanos(1);
+
+    private final Server server;
+    private final InetSocketAddress address;
+    private final EventLoops loops;
+    private final ClientPortLimits limits;
+    private final CompletableFuture<Throwable> failure;
+    private final CallCounts calls;
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+
+    /// What a port serves.
+    public record Handlers(List<? extends BindableService> grpc, HttpHandler http) {}
+
+    private ClientPort(
+            Server server,
+            EventLoops loops,
+            ClientPortLimits limits,
+            PortMemory memory,
+            CallCounts calls) {
+        this.server = server;
+        this.address = (InetSocketAddress) server.getListenSockets().getFirst();
+        this.loops = loops;
+        this.limits = limits;
+        this.failure = memory.exhaustion();
+        this.calls = calls;
+        var _ = loops.end().thenAccept(_ -> onEndOfThread());
+    }
+
+    private void onEndOfThread() {
+        if (!isClosing.get()) {
+            failure.complete(new IllegalStateException("a thread of the client port has ended"));
+        }
+    }
+
+    /// Starts to listen, without TLS. Each IP address is one owner.
+    ///
+    /// @param address its port may be 0 for any free one
+    /// @throws IOException if the address cannot be used, for example because another process uses
+    ///   it
+    public static ClientPort open(
+            InetSocketAddress address,
+            List<? extends BindableService> services,
+            HttpHandler handler,
+            ClientPortLimits limits)
+            throws IOException {
+        return open(
+                List.of(address),
+                new Handlers(services, handler),
+                limits,
+                CallClassifier.BY_ADDRESS,
+                null);
+    }
+
+    /// Starts to listen.
+    ///
+    /// @param addresses all with the same port. For a single one, it may be 0 for any free one
+    /// @param classifier decides whose share of the limits a request uses
+    /// @param tls for all connections; null for none
+    /// @throws IOException if the address cannot be used, for example because another process uses
+    ///   it
+    public static ClientPort open(
+            List<InetSocketAddress> addresses,
+            Handlers handlers,
+            ClientPortLimits limits,
+            CallClassifier classifier,
+            @Nullable NettyTls tls)
+            throws IOException {
+        var address = addresses.getFirst();
+        var loops = EventLoops.start(threads());
+        var shared = ClientConnection.Shared.of(classifier, limits);
+        var memory = shared.memory();
+        var calls = new CallCounts();
+        var choice = new ProtocolChoice(handlers.http(), limits, shared, tls);
+        var builder =
+                NettyServerBuilder.forAddress(
+                                address, InternalNettyServerCredentials.create(choice))
+                        .channelType(loops.listener())
+                        .bossEventLoopGroup(loops.group())
+                        .workerEventLoopGroup(loops.group())
+                        .withOption(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
+                        .withOption(
+                                ChannelOption.RECVBUF_ALLOCATOR,
+                                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+                        .directExecutor()
+                        .addStreamTracerFactory(
+                                CallMemory.factory(memory, limits.grpcMessageBytesMax()))
+                        .addStreamTracerFactory(calls)
+                        .intercept(new CallMemoryInterceptor());
+        addresses.stream().skip(1).forEach(builder::addListenAddress);
+        limit(builder, limits);
+        handlers.grpc()
+                .forEach(service -> builder.addService(CallErrorInterceptor.around(service)));
+        try {
+            return new ClientPort(builder.build().start(), loops, limits, memory, calls);
+        } catch (IOException failure) {
+            loops.stop();
+            throw cannotListen(address, failure);
+        }
+    }
+
+    private static IOException cannotListen(InetSocketAddress address, IOException failure) {
+        return new IOException(
+                "cannot listen for clients on %s: is the port free, and the address ours?"
+                        .formatted(address),
+                failure);
+    }
+
+    /// The address of the port.
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    /// The gRPC calls of clients.
+    public CallCounts calls() {
+        return calls;
+    }
+
+    /// Completes with the reason when the port cannot serve any more: it is out of memory, or one
+    /// of its threads has ended.
+    public CompletableFuture<Throwable> failure() {
+        return failure.copy();
+    }
+
+    /// Accepts no more connections and calls, waits for open requests within the limits, then
+    /// disconnects the rest: gRPC clients get `CANCELLED`. End long-lived streams first.
+    @Override
+    public void close() {
+        isClosing.set(true);
+        server.shutdown();
+        try {
+            if (!server.awaitTermination(limits.patience().drainNanosMax(), NANOSECONDS)) {
+                server.shutdownNow();
+                server.awaitTermination(CUT_OFF_NANOS, NANOSECONDS);
+            }
+        } catch (InterruptedException _) {
+            server.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+        loops.stop();
+    }
+
+    /// Sets gRPC's own limits.
+    private static void limit(NettyServerBuilder builder, ClientPortLimits limits) {
+        // What is too large is refused by CallMemory, in words that say what to do.
+        builder.maxInboundMessageSize(Integer.MAX_VALUE)
+                .flowControlWindow(WINDOW_BYTES)
+                .handshakeTimeout(limits.patience().handshakeNanosMax(), NANOSECONDS)
+                .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
+                .maxRstFramesPerWindow(2 * limits.callsPerConnectionMax(), RESETS_WINDOW_SECONDS)
+                .keepAliveTime(limits.patience().answerNanosMax(), NANOSECONDS)
+                .keepAliveTimeout(limits.patience().answerNanosMax(), NANOSECONDS)
+                .permitKeepAliveTime(KEEP_ALIVE_NANOS_MIN, NANOSECONDS)
+                .permitKeepAliveWithoutCalls(true);
+    }
+
+    /// Half of the processors. The other half applies commands and writes the log.
+    private static int threads() {
+        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    }
+}

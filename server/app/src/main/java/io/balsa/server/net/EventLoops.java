@@ -1,0 +1,66 @@
+package io.balsa.server.net;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocal;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// The threads for the clients' sockets: epoll where available, otherwise NIO.
+///
+/// With NIO, a client that had already sent its next request can leave unnoticed while it waits for
+/// an answer, because nothing is read then.
+///
+/// @param listener the class of listening sockets for these threads
+public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> listener) {
+    private static final String THREAD_NAME = "client-port";
+
+    private static final FastThreadLocal<Executor> CURRENT = new FastThreadLocal<>();
+
+    /// Runs tasks on the present thread, later, if that serves clients' sockets; otherwise null.
+    public static @Nullable Executor current() {
+        return CURRENT.getIfExists();
+    }
+
+    static EventLoops start(int threads) {
+        var loops = create(threads);
+        loops.group.forEach(loop -> loop.execute(() -> CURRENT.set(loop)));
+        return loops;
+    }
+
+    private static EventLoops create(int threads) {
+        var factory = new DefaultThreadFactory(THREAD_NAME, true);
+        return Epoll.isAvailable()
+                ? new EventLoops(
+                        new MultiThreadIoEventLoopGroup(
+                                threads, factory, EpollIoHandler.newFactory()),
+                        EpollServerSocketChannel.class)
+                : new EventLoops(
+                        new MultiThreadIoEventLoopGroup(
+                                threads, factory, NioIoHandler.newFactory()),
+                        NioServerSocketChannel.class);
+    }
+
+    /// Completes when one of the threads has ended, for whatever reason.
+    CompletableFuture<Void> end() {
+        var end = new CompletableFuture<Void>();
+        group.forEach(loop -> loop.terminationFuture().addListener(_ -> end.complete(null)));
+        return end;
+    }
+
+    void stop() {
+        group.shutdownGracefully(0, 0, NANOSECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,184 @@
+package io.balsa.server.net;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.server.net.CallClassifier.Classification;
+import io.balsa.server.net.CallClassifier.Reserve;
+import io.balsa.server.net.limit.FixedBudget;
+import io.balsa.server.net.limit.MemoryBudget;
+import io.grpc.Attributes;
+import io.grpc.Status;
+import io.netty.util.concurrent.EventExecutor;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Limits the memory of the requests on one gRPC connection, and the time in which they must
+/// arrive.
+///
+/// One timer checks all calls of a connection. So a call that arrives at once, like nearly all,
+/// needs none.
+///
+/// A stream that does not become an admitted, trusted call counts as a penalty for the connection's
+/// throttle. That includes unknown methods, which gRPC refuses itself. Runs on the connection's
+/// event loop only.
+final class GrpcConnection {
+    /// Where calls find their connection.
+    static final Attributes.Key<GrpcConnection> KEY = Attributes.Key.create("balsa.connection");
+
+    /// One connection may use a quarter of the memory for ordinary requests and open calls. That
+    /// protects other clients of the same owner.
+    private static final int SHARE = 4;
+
+    /// Without a login a client needs few streams, and each must be cancelled when its connection
+    /// ends.
+    private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
+
+    /// A late call is ended after at most this fraction of its time has passed in addition.
+    private static final int LOOKS_PER_TIMEOUT = 8;
+
+    /// A client can provoke these without end.
+    private static final Set<Status.Code> REFUSALS =
+            Set.of(
+                    Status.Code.RESOURCE_EXHAUSTED,
+                    Status.Code.INVALID_ARGUMENT,
+                    Status.Code.UNAUTHENTICATED,
+                    Status.Code.PERMISSION_DENIED,
+                    Status.Code.UNIMPLEMENTED);
+
+    private final EventExecutor loop;
+    private final long requestNanosMax;
+    private final MemoryBudget requests;
+    private final MemoryBudget openCalls;
+    private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
+    private final FixedBudget ownAnswers;
+    private final ClientConnection client;
+    private final Set<CallMemory> arriving = new LinkedHashSet<>();
+
+    /// The calls that got memory for messages that arrive at once, during the current read.
+    private final List<CallMemory> urgent = new ArrayList<>();
+
+    private boolean isWatching;
+    private int admittedCalls;
+
+    /// The streams of the current read that have not become admitted, trusted calls.
+    private int wastedStreams;
+
+    GrpcConnection(EventExecutor loop, ClientPortLimits limits, ClientConnection client) {
+        this.loop = loop;
+        this.client = client;
+        this.requestNanosMax = limits.patience().requestNanosMax();
+        var budgets = client.memory().ordinary();
+        // Even with a small heap, there is room for two of the largest messages.
+        var share = budgets.requests().bytesMax() / SHARE;
+        this.requests = new FixedBudget(Math.max(share, 2L * limits.grpcMessageBytesMax()));
+        this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
+        this.ownAnswers = new FixedBudget(limits.ownAnswerBytes());
+    }
+
+    ClientConnection client() {
+        return client;
+    }
+
+    /// The memory for the requests of a call.
+    MemoryBudget requests(Classification call) {
+        var share = client.memory().requests(call);
+        return call.reserve() == Reserve.NONE ? requests.and(share) : share;
+    }
+
+    /// The memory for a call that stays open. Any thread may call it.
+    MemoryBudget openCalls(Classification call) {
+        var share = client.memory().openCalls(call);
+        if (!call.isTrusted()) {
+            return untrustedOpenCalls.and(share);
+        }
+        return call.reserve() == Reserve.NONE ? openCalls.and(share) : share;
+    }
+
+    /// The client has opened a stream.
+    void onStream() {
+        wastedStreams++;
+    }
+
+    /// There is room for the call of the latest stream.
+    void onAdmitted(Classification call) {
+        admittedCalls++;
+        if (call.isTrusted()) {
+            wastedStreams--;
+        }
+    }
+
+    /// An admitted call has ended.
+    void onClosed(Classification call, Status status) {
+        admittedCalls--;
+        if (call.isTrusted() && REFUSALS.contains(status.getCode())) {
+            client.throttle().penalize(1);
+        }
+    }
+
+    /// The number of admitted calls that have not ended.
+    int admittedCalls() {
+        return admittedCalls;
+    }
+
+    /// The call is refused unless its message is complete at the end of the current read.
+    void expectAtOnce(CallMemory call) {
+        if (urgent.isEmpty() || urgent.getLast() != call) {
+            urgent.add(call);
+        }
+    }
+
+    /// The memory for its answers when there is no other.
+    FixedBudget ownAnswers() {
+        return ownAnswers;
+    }
+
+    /// The request of a call begins to arrive.
+    void await(CallMemory call) {
+        arriving.add(call);
+        if (!isWatching) {
+            isWatching = true;
+            lookLater();
+        }
+    }
+
+    /// The request is complete, or will never be.
+    void ended(CallMemory call) {
+        arriving.remove(call);
+    }
+
+    /// All available data was read. What is incomplete now may never arrive.
+    void onReadComplete() {
+        client.throttle().penalize(wastedStreams);
+        wastedStreams = 0;
+        while (!urgent.isEmpty()) {
+            var call = urgent.removeLast();
+            if (call.mayNotWait() && arriving.remove(call)) {
+                call.refuse(call.requestsFull());
+            }
+        }
+    }
+
+    private void lookLater() {
+        var _ = loop.schedule(this::look, requestNanosMax / LOOKS_PER_TIMEOUT, NANOSECONDS);
+    }
+
+    private void look() {
+        var now = System.nanoTime();
+        for (var call : List.copyOf(arriving)) {
+            if (call.arrivingNanos(now) >= requestNanosMax) {
+                arriving.remove(call);
+                call.refuse(
+                        Status.DEADLINE_EXCEEDED.withDescription(
+                                "the rest of the request did not come within"
+                                        + " limits.request_timeout_ms"));
+            }
+        }
+        isWatching = !arriving.isEmpty();
+        if (isWatching) {
+            lookLater();
+        }
+    }
+}

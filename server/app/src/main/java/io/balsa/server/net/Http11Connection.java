@@ -1,0 +1,481 @@
+package io.balsa.server.net;
+
+import static io.balsa.server.net.HttpResponses.encoded;
+import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
+import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.http.RequestDecoder;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.limit.Reservation;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+
+/// One HTTP/1.1 connection. It processes one request at a time. Requests that a client sends ahead
+/// wait, and then nothing more is read, so answers are sent in order. Runs on the connection's
+/// event loop only.
+///
+/// It closes through its own context, because closing the channel would go to gRPC's handler
+/// ([GrpcCommandHandler]). It ignores the results of writing and closing: if one fails, the
+/// connection is gone, and `channelInactive` is called.
+@SuppressWarnings("FutureReturnValueIgnored")
+final class Http11Connection extends ChannelInboundHandlerAdapter {
+    /// The event that ends the connection after the request in progress.
+    record Drain() {}
+
+    /// How long the rest of a refused request is read and dropped. If a connection is closed with
+    /// unread data, the system resets it, and the client may never see the reason.
+    private static final long LINGER_NANOS = SECONDS.toNanos(1);
+
+    /// The statuses that count as a penalty for the connection's throttle.
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 429, 503);
+
+    /// Each response needs a system call, so a request costs more than a gRPC call.
+    private static final int PENALTIES_PER_REQUEST = 4;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Http11Connection.class);
+    private static final UnexpectedErrorLog UNEXPECTED = new UnexpectedErrorLog(LOG);
+
+    private enum State {
+        READING,
+        ANSWERING,
+        ENDED
+    }
+
+    private final HttpHandler handler;
+    private final ClientPortLimits limits;
+    private final ClientConnection client;
+    private final PortMemory memory;
+    private final RequestDecoder decoder;
+    private final @Nullable HttpResponse refusal;
+    private final Queue<Object> sentAhead = new ArrayDeque<>();
+    private Reservation roomAhead;
+    private Reservation partialHeadRoom;
+    private boolean sentTooMuchAhead;
+    private State state = State.READING;
+    private @Nullable PartialHttpRequest request;
+    private @Nullable Future<?> timer;
+    private boolean catchingUp;
+    private boolean draining;
+
+    /// Tells the handler of the current request that the connection has ended.
+    private CompletableFuture<Void> lost = new CompletableFuture<>();
+
+    private @Nullable ChunkedResponse streamed;
+
+    /// Serves `handler`; or answers everything with `refusal` and closes.
+    Http11Connection(
+            HttpHandler handler,
+            ClientPortLimits limits,
+            ClientConnection client,
+            RequestDecoder decoder,
+            @Nullable HttpResponse refusal) {
+        this.handler = handler;
+        this.limits = limits;
+        this.client = client;
+        this.memory = client.memory();
+        this.roomAhead = client.unclassifiedRequests().reservation();
+        this.partialHeadRoom = client.unclassifiedRequests().reservation();
+        this.decoder = decoder;
+        this.refusal = refusal;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        if (refusal == null) {
+            awaitRequest(context);
+        } else {
+            refuse(context, refusal);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof Drain) {
+            draining = true;
+            if (state == State.READING && request == null) {
+                context.close();
+            }
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        switch (state) {
+            case READING -> take(context, message);
+            case ANSWERING -> {
+                keep(message);
+                client.throttle().setReading(false);
+                limitWait(context);
+            }
+            case ENDED -> ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        refuseToWait(context);
+        context.fireChannelReadComplete();
+    }
+
+    /// What is incomplete now may never arrive.
+    private void refuseToWait(ChannelHandlerContext context) {
+        if (state != State.READING) {
+            return;
+        }
+        if (request == null ? partialHeadMayNotWait() : request.mayNotWait()) {
+            refuse(context, HttpResponse.error(503, memory.requestsFull()));
+        }
+    }
+
+    /// Reserves memory for what has arrived of the next request's head.
+    private boolean partialHeadMayNotWait() {
+        if (!decoder.isWithinRequest()) {
+            return false;
+        }
+        partialHeadRoom.release();
+        partialHeadRoom = client.unclassifiedRequests().reservation();
+        return !partialHeadRoom.addWaiting(PartialHttpRequest.bytes(decoder.partialHead()));
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (streamed != null) {
+            streamed.onWritabilityChanged();
+        }
+        context.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        end();
+        if (streamed != null) {
+            streamed.stop();
+        }
+        lost.complete(null);
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        memory.look(failure);
+        if (failure instanceof IOException) {
+            LOG.debug("lost the connection of {}", context.channel().remoteAddress(), failure);
+        } else {
+            UNEXPECTED.log("closing the connection of a client", failure);
+        }
+        context.close();
+    }
+
+    /// One read may bring thousands of requests. Those for which there is no room are refused when
+    /// their turn comes.
+    private void keep(Object message) {
+        if (roomAhead.bytes() == 0) {
+            roomAhead = client.unclassifiedRequests().reservation();
+        }
+        var bytes = PartialHttpRequest.bytesOfPart(message);
+        sentTooMuchAhead = sentTooMuchAhead || !roomAhead.addWaiting(bytes);
+        if (sentTooMuchAhead) {
+            ReferenceCountUtil.release(message);
+        } else {
+            sentAhead.add(message);
+        }
+    }
+
+    private void take(ChannelHandlerContext context, Object message) {
+        try {
+            if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
+                partialHeadRoom.release();
+                request = new PartialHttpRequest(head, limits, client, context);
+                if (client.throttle().countRequest() || !request.isTrusted()) {
+                    client.throttle().penalize(PENALTIES_PER_REQUEST);
+                }
+                if (request.waitsToContinue()) {
+                    context.writeAndFlush(new DefaultFullHttpResponse(HTTP_1_1, CONTINUE));
+                }
+            }
+            if (message instanceof HttpContent part && request != null) {
+                request.add(part);
+                if (part instanceof LastHttpContent) {
+                    answer(context, request);
+                }
+            }
+        } catch (HttpRefusal wrong) {
+            refuse(context, wrong.response());
+        } finally {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    private void answer(ChannelHandlerContext context, PartialHttpRequest arrived) {
+        state = State.ANSWERING;
+        stopTimer();
+        if (!sentAhead.isEmpty()) {
+            limitWait(context);
+        }
+        var room = arrived.responses().reservation();
+        ask(context, arrived)
+                .thenApply(response -> sending(context, arrived, response, room))
+                .exceptionally(failure -> {
+                    var response = broken(arrived, failure);
+                    return () -> send(context, arrived, response, room);
+                })
+                .thenAccept(sending -> {
+                    if (context.executor().inEventLoop()) {
+                        sending.run();
+                    } else {
+                        context.executor().execute(sending);
+                    }
+                });
+    }
+
+    private CompletionStage<HttpResponse> ask(
+            ChannelHandlerContext context, PartialHttpRequest arrived) {
+        try {
+            lost = new CompletableFuture<>();
+            return handler.handle(arrived.whole(context, lost));
+        } catch (RuntimeException failure) {
+            return CompletableFuture.failedStage(failure);
+        }
+    }
+
+    /// Prepares an answer. The result sends it, and runs on the event loop.
+    private Runnable sending(
+            ChannelHandlerContext context,
+            PartialHttpRequest arrived,
+            HttpResponse response,
+            Reservation room) {
+        var rest = response.rest();
+        if (rest != null) {
+            var head = HttpResponses.head(response);
+            return () -> stream(context, arrived, head, rest);
+        }
+        var encoded = encoded(fitting(response, room), arrived.isHead());
+        return () -> send(context, arrived, encoded, room);
+    }
+
+    /// The answer, or one that says that there is no room for it.
+    private HttpResponse fitting(HttpResponse response, Reservation room) {
+        var bytes = response.body().remaining();
+        return room.add(bytes) || bytes <= limits.ownAnswerBytes()
+                ? response
+                : handler.refused(HttpResponse.error(503, memory.answersFull(bytes)));
+    }
+
+    private FullHttpResponse broken(PartialHttpRequest arrived, Throwable failure) {
+        memory.look(failure);
+        UNEXPECTED.log("could not answer " + arrived, failure);
+        var response = HttpResponse.error(500, "internal error, see the log of this member");
+        return encoded(response, arrived.isHead());
+    }
+
+    private void send(
+            ChannelHandlerContext context,
+            PartialHttpRequest arrived,
+            FullHttpResponse response,
+            Reservation room) {
+        arrived.release();
+        if (state == State.ENDED) {
+            room.release();
+            return; // The client has left.
+        }
+        if (arrived.isTrusted() && REFUSALS.contains(response.status().code())) {
+            client.throttle().penalize(PENALTIES_PER_REQUEST);
+        }
+        var last = draining || !arrived.keepsAlive();
+        HttpUtil.setKeepAlive(response.headers(), arrived.version(), !last);
+        var sent = context.writeAndFlush(response);
+        sent.addListener(_ -> room.release());
+        request = null;
+        awaitReader(context, sent);
+        goOnOrClose(context, sent, last);
+    }
+
+    private void goOnOrClose(ChannelHandlerContext context, ChannelFuture sent, boolean last) {
+        if (last) {
+            endRequests();
+            sent.addListener(_ -> context.close());
+        } else {
+            sent.addListener(
+                    _ -> client.throttle().afterPause(() -> goOn(context, sent.isSuccess())));
+        }
+    }
+
+    /// Sends the head, and lets the handler write the body.
+    private void stream(
+            ChannelHandlerContext context,
+            PartialHttpRequest arrived,
+            io.netty.handler.codec.http.HttpResponse head,
+            StreamedBody body) {
+        if (state == State.ENDED) {
+            arrived.release();
+            return; // The client has left.
+        }
+        lost.thenRun(arrived::release);
+        // Before HTTP/1.1 there are no chunks. The end of the connection is the end of the body.
+        var hasChunks = arrived.version().equals(HTTP_1_1);
+        var last = !hasChunks || draining || !arrived.keepsAlive();
+        HttpUtil.setTransferEncodingChunked(head, hasChunks);
+        HttpUtil.setKeepAlive(head.headers(), arrived.version(), !last);
+        context.writeAndFlush(head);
+        request = null;
+        streamed =
+                new ChunkedResponse(
+                        context,
+                        body,
+                        arrived.responses(),
+                        limits.patience().answerNanosMax(),
+                        () -> {
+                            arrived.release();
+                            endStream(context, last);
+                        });
+        streamed.begin();
+    }
+
+    private void endStream(ChannelHandlerContext context, boolean last) {
+        streamed = null;
+        var sent = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+        awaitReader(context, sent);
+        goOnOrClose(context, sent, last || draining);
+    }
+
+    /// The next request is processed only when the answer was sent. Otherwise a client that does
+    /// not read could fill the memory with answers.
+    private void goOn(ChannelHandlerContext context, boolean hasLeft) {
+        if (hasLeft && state == State.ANSWERING) {
+            state = State.READING;
+            awaitRequest(context);
+            catchUp(context);
+        }
+    }
+
+    /// Closes the connection of a client that does not read its answer.
+    private void awaitReader(ChannelHandlerContext context, ChannelFuture sent) {
+        stopTimer();
+        if (!sent.isDone()) {
+            var patience = limits.patience().answerNanosMax();
+            timer =
+                    context.executor()
+                            .schedule(() -> HttpResponses.cutOff(context), patience, NANOSECONDS);
+        }
+    }
+
+    /// Processes requests that were sent ahead. If a handler answers at once, this method is called
+    /// again; then the running loop continues, so that the stack does not grow.
+    private void catchUp(ChannelHandlerContext context) {
+        if (catchingUp) {
+            return;
+        }
+        catchingUp = true;
+        while (state == State.READING && !sentAhead.isEmpty()) {
+            take(context, sentAhead.remove());
+        }
+        catchingUp = false;
+        if (state == State.ENDED || !sentAhead.isEmpty()) {
+            return;
+        }
+        roomAhead.release();
+        if (state == State.READING) {
+            if (sentTooMuchAhead) {
+                refuse(context, HttpResponse.error(503, memory.requestsFull()));
+            }
+            refuseToWait(context);
+        }
+        client.throttle().setReading(true);
+    }
+
+    /// Requests that were sent ahead take up memory, and the answer before them may take days, as
+    /// that of a watch.
+    private void limitWait(ChannelHandlerContext context) {
+        if (timer == null) {
+            var patience = limits.patience().requestNanosMax();
+            timer = context.executor().schedule(() -> context.close(), patience, NANOSECONDS);
+        }
+    }
+
+    private void refuse(ChannelHandlerContext context, HttpResponse response) {
+        end();
+        var encoded = encoded(handler.refused(response), false);
+        HttpUtil.setKeepAlive(encoded.headers(), HTTP_1_1, false);
+        var sent = context.writeAndFlush(encoded);
+        awaitReader(context, sent);
+        sent.addListener(_ -> linger(context));
+        client.throttle().setReading(true);
+    }
+
+    private void linger(ChannelHandlerContext context) {
+        if (context.channel() instanceof DuplexChannel channel && channel.isActive()) {
+            TlsPipeline.sayGoodbye(context.pipeline());
+            channel.shutdownOutput();
+            stopTimer();
+            timer = context.executor().schedule(() -> context.close(), LINGER_NANOS, NANOSECONDS);
+        } else {
+            context.close();
+        }
+    }
+
+    private void awaitRequest(ChannelHandlerContext context) {
+        stopTimer();
+        var patience = limits.patience().requestNanosMax();
+        timer = context.executor().schedule(() -> timeUp(context), patience, NANOSECONDS);
+    }
+
+    private void timeUp(ChannelHandlerContext context) {
+        if (!decoder.isWithinRequest()) {
+            context.close();
+        } else {
+            var why = "the rest of the request did not come within limits.request_timeout_ms";
+            refuse(context, HttpResponse.error(408, why));
+        }
+    }
+
+    private void end() {
+        stopTimer();
+        endRequests();
+    }
+
+    private void endRequests() {
+        if (request != null && state == State.READING) {
+            request.release();
+        }
+        state = State.ENDED;
+        request = null;
+        sentAhead.forEach(ReferenceCountUtil::release);
+        sentAhead.clear();
+        roomAhead.release();
+        partialHeadRoom.release();
+    }
+
+    private void stopTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+            timer = null;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.balsa.server.net;
+
+import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
+
+import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.server.net.http.HttpResponse;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+
+import org.slf4j.LoggerFactory;
+
+/// Converts responses for Netty, and disconnects clients that do not read them.
+final class HttpResponses {
+    private static final RateLimitedLog LIMITED_LOG =
+            RateLimitedLog.everyMinute(LoggerFactory.getLogger(HttpResponses.class));
+
+    private HttpResponses() {}
+
+    /// The head of a response whose body is streamed.
+    static DefaultHttpResponse head(HttpResponse response) {
+        var head = new DefaultHttpResponse(HTTP_1_1, status(response));
+        response.headers().forEach(head.headers()::set);
+        return head;
+    }
+
+    private static HttpResponseStatus status(HttpResponse response) {
+        return HttpResponseStatus.valueOf(response.status());
+    }
+
+    /// The length is that of the body, even if the body is omitted (RFC 9110 §9.3.2).
+    static FullHttpResponse encoded(HttpResponse response, boolean headOnly) {
+        var body = response.body().duplicate();
+        var encoded =
+                new DefaultFullHttpResponse(
+                        HTTP_1_1,
+                        status(response),
+                        headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+        response.headers().forEach(encoded.headers()::set);
+        HttpUtil.setContentLength(encoded, body.remaining());
+        return encoded;
+    }
+
+    static void cutOff(ChannelHandlerContext context) {
+        var client = context.channel().remoteAddress();
+        LIMITED_LOG.about(
+                "unread answers",
+                client + " did not read its answer within limits.answer_timeout_ms");
+        var _ = context.close();
+    }
+}

@@ -1,0 +1,286 @@
+package io.balsa.server.net;
+
+import static java.lang.Math.max;
+import static java.lang.Math.min;
+
+import io.balsa.raft.http.RequestDecoder;
+import io.balsa.server.net.CallClassifier.Classification;
+import io.balsa.server.net.http.HttpConnection;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpTarget;
+import io.balsa.server.net.limit.MemoryBudget;
+import io.balsa.server.net.limit.Reservation;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// A request whose head has arrived, and whose body may still be arriving.
+final class PartialHttpRequest {
+    private static final int FIRST_BODY_BYTES = 256;
+
+    /// The approximate memory of a head, and of each of its headers, in addition to their
+    /// characters.
+    private static final int HEAD_BYTES = 512;
+
+    private static final int HEADER_BYTES = 160;
+
+    private final io.netty.handler.codec.http.HttpRequest head;
+    private final HttpMethod method;
+    private final HttpTarget target;
+    private final ClientPortLimits limits;
+    private final PortMemory memory;
+    private final Map<String, String> headers;
+    private final Classification owner;
+    private final Reservation room;
+
+    /// In place of `room` while the answer takes long.
+    private final Reservation openRoom;
+
+    /// How many bytes of the body are reserved.
+    private long reservedBytes;
+
+    private ByteBuf body = Unpooled.EMPTY_BUFFER;
+
+    /// Reads the head.
+    ///
+    /// @throws HttpRefusal if it violates HTTP's rules or a limit
+    PartialHttpRequest(
+            io.netty.handler.codec.http.HttpRequest head,
+            ClientPortLimits limits,
+            ClientConnection client,
+            ChannelHandlerContext context)
+            throws HttpRefusal {
+        this.limits = limits;
+        this.memory = client.memory();
+        checkReadable(head);
+        checkUnderstood(head);
+        this.head = head;
+        this.method = HttpMethod.named(head.method().name()).orElseThrow(() -> unknown(head));
+        try {
+            this.target = HttpTarget.parse(head.uri());
+        } catch (IllegalArgumentException wrong) {
+            throw new HttpRefusal(400, String.valueOf(wrong.getMessage()));
+        }
+        if (target.isAsterisk() && method != HttpMethod.OPTIONS) {
+            throw new HttpRefusal(400, "only OPTIONS has the target *");
+        }
+        this.headers = headers(head);
+        var session = TlsPipeline.session(context.pipeline());
+        var credentials = Credentials.of(headers, session, context.channel().remoteAddress());
+        this.owner = client.classify(method + " " + target.path(), credentials);
+        this.room = memory.requests(owner).reservation();
+        this.openRoom = memory.openCalls(owner).reservation();
+        if (!room.add(bytes(head))) {
+            throw new HttpRefusal(503, memory.requestsFull());
+        }
+        try {
+            reserve(HttpUtil.getContentLength(head, 0L));
+        } catch (HttpRefusal refusal) {
+            release();
+            throw refusal;
+        }
+    }
+
+    /// The approximate memory of a request's head.
+    static long bytes(io.netty.handler.codec.http.HttpRequest head) {
+        var bytes = (long) HEAD_BYTES + head.uri().length();
+        for (var header : head.headers()) {
+            bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+        }
+        return bytes;
+    }
+
+    /// The same of a head that has arrived in part.
+    static long bytes(RequestDecoder.PartialHead head) {
+        return HEAD_BYTES + head.bytes() + (long) HEADER_BYTES * head.headers();
+    }
+
+    /// The same of anything that the decoder produces.
+    static long bytesOfPart(Object part) {
+        return switch (part) {
+            case io.netty.handler.codec.http.HttpRequest head -> bytes(head);
+            case HttpContent content -> content.content().readableBytes();
+            default -> 0;
+        };
+    }
+
+    boolean isTrusted() {
+        return owner.isTrusted();
+    }
+
+    /// The budget for its response.
+    MemoryBudget responses() {
+        return memory.responses(owner);
+    }
+
+    /// Must it arrive at once, because memory is nearly full?
+    boolean mayNotWait() {
+        return room.mustArriveAtOnce();
+    }
+
+    /// The request has an answer, or will never be complete: releases its memory.
+    void release() {
+        room.release();
+        openRoom.release();
+    }
+
+    /// The answer will take long, and only so many bytes of the body are still needed.
+    ///
+    /// @return false if there is no room for another such request
+    private boolean stayOpen(long bodyBytes) {
+        if (!openRoom.resize(bytes(head) + bodyBytes)) {
+            return false;
+        }
+        room.release();
+        return true;
+    }
+
+    boolean isHead() {
+        return head.method().equals(io.netty.handler.codec.http.HttpMethod.HEAD);
+    }
+
+    HttpVersion version() {
+        return head.protocolVersion();
+    }
+
+    boolean keepsAlive() {
+        return HttpUtil.isKeepAlive(head);
+    }
+
+    /// Does the client wait for permission before it sends the body (RFC 9110 §10.1.1)?
+    boolean waitsToContinue() {
+        return HttpUtil.is100ContinueExpected(head);
+    }
+
+    /// Adds the next part of the body.
+    ///
+    /// @throws HttpRefusal if it violates HTTP's rules or a limit
+    void add(HttpContent received) throws HttpRefusal {
+        if (received.decoderResult().isFailure()) {
+            throw malformed(received.decoderResult().cause());
+        }
+        var part = received.content();
+        if (part.isReadable()) {
+            reserve((long) body.readableBytes() + part.readableBytes());
+            if (body.maxCapacity() == 0) {
+                var roughly = max((long) FIRST_BODY_BYTES, reservedBytes);
+                var most = limits.httpBodyBytesMax();
+                body = Unpooled.buffer((int) min(roughly, most), most);
+            }
+            body.writeBytes(part);
+        }
+    }
+
+    /// Hands over the complete request, after the last part. This object does not keep the body.
+    ///
+    /// @param lost see [HttpConnection]
+    HttpRequest whole(ChannelHandlerContext context, CompletableFuture<Void> lost) {
+        var connection =
+                new HttpConnection(
+                        context.executor(),
+                        context.channel().remoteAddress(),
+                        TlsPipeline.session(context.pipeline()),
+                        lost,
+                        this::stayOpen,
+                        this::reserveResponse);
+        var whole = body.nioBuffer();
+        body = Unpooled.EMPTY_BUFFER;
+        return new HttpRequest(method, target, headers, Map.of(), whole, connection);
+    }
+
+    private Optional<Runnable> reserveResponse(long bytes) {
+        var room = responses().reservation();
+        return room.add(bytes) ? Optional.of(room::release) : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return method + " " + target.path();
+    }
+
+    private static Map<String, String> headers(io.netty.handler.codec.http.HttpRequest head) {
+        var headers = new LinkedHashMap<String, String>();
+        for (var header : head.headers()) {
+            var name = header.getKey().toLowerCase(Locale.ROOT);
+            headers.merge(name, header.getValue(), (first, next) -> first + ", " + next);
+        }
+        return headers;
+    }
+
+    /// Reserves memory for a body of this size.
+    private void reserve(long bytes) throws HttpRefusal {
+        checkBodyBytes(bytes);
+        if (bytes > reservedBytes) {
+            if (!room.add(bytes - reservedBytes)) {
+                throw new HttpRefusal(503, memory.requestsFull());
+            }
+            reservedBytes = bytes;
+        }
+    }
+
+    private void checkBodyBytes(long bytes) throws HttpRefusal {
+        if (bytes > limits.httpBodyBytesMax()) {
+            throw new HttpRefusal(
+                    413,
+                    ("the body has more than %d bytes, the most: send less, or raise"
+                                    + " limits.request_bytes_max, from which that follows")
+                            .formatted(limits.httpBodyBytesMax()));
+        }
+    }
+
+    private void checkReadable(io.netty.handler.codec.http.HttpRequest head) throws HttpRefusal {
+        var failure = head.decoderResult().cause();
+        if (failure instanceof TooLongHttpLineException) {
+            throw new HttpRefusal(414, "the request line" + tooLong());
+        } else if (failure instanceof TooLongHttpHeaderException) {
+            throw new HttpRefusal(431, "the headers, 100 at most," + tooLong());
+        } else if (failure != null) {
+            throw malformed(failure);
+        }
+    }
+
+    private static HttpRefusal malformed(Throwable why) {
+        return new HttpRefusal(400, "not an HTTP/1.1 request: " + why.getMessage());
+    }
+
+    /// Refuses well-formed requests for features that are not supported.
+    private static void checkUnderstood(io.netty.handler.codec.http.HttpRequest head)
+            throws HttpRefusal {
+        if (head.protocolVersion().majorVersion() != 1) {
+            throw new HttpRefusal(505, "only HTTP/1.1, and HTTP/2 for gRPC, are spoken here");
+        }
+        for (var coding : head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING)) {
+            if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {
+                throw new HttpRefusal(501, "the only transfer coding known here is chunked");
+            }
+        }
+        for (var expected : head.headers().getAll(HttpHeaderNames.EXPECT)) {
+            if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
+                throw new HttpRefusal(417, "nothing but 100-continue can be expected here");
+            }
+        }
+    }
+
+    private String tooLong() {
+        return " may have %d bytes (limits.http_head_bytes_max): send less"
+                .formatted(limits.httpHeadBytesMax());
+    }
+
+    private static HttpRefusal unknown(io.netty.handler.codec.http.HttpRequest head) {
+        return new HttpRefusal(501, "unknown method " + head.method().name());
+    }
+}

@@ -1,0 +1,77 @@
+package io.balsa.server.net.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The answer to an [HttpRequest]. The port adds the length and headers of the connection.
+///
+/// @param headers the headers by lower-case name
+/// @param body read-only by convention: call `duplicate()` before you move its position
+/// @param rest writes the body instead, in parts; null if `body` is complete
+public record HttpResponse(
+        int status, Map<String, String> headers, ByteBuffer body, @Nullable StreamedBody rest) {
+
+    /// An answer with a complete body.
+    public HttpResponse(int status, Map<String, String> headers, ByteBuffer body) {
+        this(status, headers, body, null);
+    }
+
+    /// An answer whose body is written in parts.
+    public static HttpResponse streamed(int status, String contentType, StreamedBody body) {
+        return new HttpResponse(
+                status, Map.of("content-type", contentType), ByteBuffer.allocate(0), body);
+    }
+
+    /// Plain text.
+    public static HttpResponse text(int status, String text) {
+        return of(status, "text/plain; charset=utf-8", UTF_8.encode(text));
+    }
+
+    /// A JSON document.
+    public static HttpResponse json(int status, String document) {
+        return of(status, "application/json", UTF_8.encode(document));
+    }
+
+    /// A JSON document that has been encoded already.
+    public static HttpResponse json(int status, byte[] document) {
+        return of(status, "application/json", ByteBuffer.wrap(document));
+    }
+
+    /// A body of any type.
+    public static HttpResponse of(int status, String contentType, ByteBuffer body) {
+        return new HttpResponse(status, Map.of("content-type", contentType), body);
+    }
+
+    /// `{"error":"…"}`, which the port itself also uses.
+    public static HttpResponse error(int status, String message) {
+        return json(status, "{\"error\":\"" + escaped(message) + "\"}");
+    }
+
+    /// Escapes text for a JSON string (RFC 8259 §7).
+    private static String escaped(String text) {
+        var escaped = new StringBuilder(text.length() + 16);
+        for (var i = 0; i < text.length(); i++) {
+            var character = text.charAt(i);
+            if (character == '"' || character == '\\') {
+                escaped.append('\\').append(character);
+            } else if (character < ' ') {
+                escaped.append("\\u%04x".formatted((int) character));
+            } else {
+                escaped.append(character);
+            }
+        }
+        return escaped.toString();
+    }
+
+    /// A copy with one more header.
+    public HttpResponse with(String name, String value) {
+        var more = new LinkedHashMap<>(headers);
+        more.put(name, value);
+        return new HttpResponse(status, more, body, rest);
+    }
+}

@@ -1,0 +1,99 @@
+package io.balsa.server.net.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// The target of a request. `/kv/a%2Fb?consistency=local` has the segments `kv` and `a/b`, and the
+/// parameter `consistency`.
+///
+/// @param path the path as it was sent, percent-encoded
+/// @param segments the decoded parts between the slashes; none for `/`
+/// @param parameters the decoded query, in order, each name once
+public record HttpTarget(String path, List<String> segments, Map<String, String> parameters) {
+    public HttpTarget {
+        segments = List.copyOf(segments);
+        parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
+    }
+
+    private static final String ASTERISK = "*";
+
+    /// The scheme and host with which a target may begin.
+    private static final Pattern ORIGIN = Pattern.compile("(?i)https?://[^/?]+");
+
+    /// Parses the target of a request line: a path, a full URL as sent to a proxy, or `*` (RFC 9112
+    /// §3.2).
+    ///
+    /// @throws IllegalArgumentException if it is none of these, or its percent-encoding is invalid
+    public static HttpTarget parse(String line) {
+        if (line.equals(ASTERISK)) {
+            return new HttpTarget(line, List.of(), Map.of());
+        }
+        var target = line.startsWith("/") ? line : withoutOrigin(line);
+        var question = target.indexOf('?');
+        var path = question < 0 ? target : target.substring(0, question);
+        var query = question < 0 ? "" : target.substring(question + 1);
+        return new HttpTarget(path, segments(path), parameters(query));
+    }
+
+    private static String withoutOrigin(String target) {
+        var origin = ORIGIN.matcher(target);
+        if (!origin.lookingAt()) {
+            throw new IllegalArgumentException("the request target must be a path, as in /healthz");
+        }
+        var path = target.substring(origin.end());
+        return path.startsWith("/") ? path : "/" + path;
+    }
+
+    /// Is it `*`, the server itself?
+    public boolean isAsterisk() {
+        return path.equals(ASTERISK);
+    }
+
+    private static List<String> segments(String path) {
+        var segments = new ArrayList<String>();
+        if (path.length() > 1) {
+            for (var segment : path.substring(1).split("/", -1)) {
+                // In a path, a plus sign is a plus sign. Only in a query it is a blank.
+                segments.add(decode(segment.replace("+", "%2B")));
+            }
+        }
+        return segments;
+    }
+
+    private static Map<String, String> parameters(String query) {
+        var parameters = new LinkedHashMap<String, String>();
+        for (var pair : query.split("&", -1)) {
+            if (!pair.isEmpty()) {
+                var equals = pair.indexOf('=');
+                var name = equals < 0 ? pair : pair.substring(0, equals);
+                var value = equals < 0 ? "" : decode(pair.substring(equals + 1));
+                if (parameters.put(decode(name), value) != null) {
+                    throw new IllegalArgumentException(
+                            "the query has the parameter %s twice".formatted(name));
+                }
+            }
+        }
+        return parameters;
+    }
+
+    /// Invalid UTF-8 is refused. Otherwise it would become a key that the client did not mean.
+    private static String decode(String encoded) {
+        try {
+            // In Latin-1, each byte is one character, so this returns the original bytes.
+            var bytes = URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1);
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (IllegalArgumentException | CharacterCodingException broken) {
+            throw new IllegalArgumentException("broken percent-encoding in " + encoded, broken);
+        }
+    }
+}

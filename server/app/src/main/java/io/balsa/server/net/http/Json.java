@@ -1,0 +1,127 @@
+package io.balsa.server.net.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.kv.store.Bytes;
+
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.function.Consumer;
+
+/// Reads and writes JSON. Reading is strict: repeated names, and anything after the end, are
+/// errors.
+public final class Json {
+    /// The most fields, values and brackets in a request. Requests need few, and parsing many would
+    /// delay others.
+    private static final int TOKENS_MAX = 2_000;
+
+    private static final int DEPTH_MAX = 100;
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder(
+                            JsonFactory.builder()
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxTokenCount(TOKENS_MAX)
+                                                    .maxNestingDepth(DEPTH_MAX)
+                                                    .build())
+                                    .build())
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build();
+
+    private Json() {}
+
+    /// An answer with an object, whose fields `fill` adds.
+    public static HttpResponse response(int status, Consumer<ObjectNode> fill) {
+        var object = JSON.createObjectNode();
+        fill.accept(object);
+        try {
+            return HttpResponse.json(status, JSON.writeValueAsBytes(object));
+        } catch (JsonProcessingException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /// The UTF-8 form of a text.
+    ///
+    /// @param name the name of the text, for the message
+    /// @throws BadRequest when it contains half of a surrogate pair, which UTF-8 cannot express
+    public static Bytes bytes(JsonNode text, String name) throws BadRequest {
+        try {
+            return Bytes.of(text.textValue());
+        } catch (IllegalArgumentException broken) {
+            throw new BadRequest("\"%s\" is %s".formatted(name, broken.getMessage()));
+        }
+    }
+
+    /// Adds bytes as text if they are valid UTF-8, otherwise in Base64 as `name_base64`.
+    public static void put(ObjectNode object, String name, Bytes bytes) {
+        if (bytes.isText()) {
+            object.put(name, bytes.text());
+        } else {
+            object.put(name + "_base64", bytes.toArray());
+        }
+    }
+
+    /// Parses an object.
+    ///
+    /// @throws BadRequest when it is invalid; the message says where
+    public static JsonFields fields(ByteBuffer body) throws BadRequest {
+        if (value(body) instanceof ObjectNode object) {
+            return new JsonFields(object);
+        }
+        throw new BadRequest("the body must be a JSON object, as in {\"key\":\"name\"}");
+    }
+
+    /// Parses any JSON. Returns a [com.fasterxml.jackson.databind.node.MissingNode] for an empty
+    /// body.
+    ///
+    /// @throws BadRequest when it is invalid; the message says where
+    public static JsonNode value(ByteBuffer body) throws BadRequest {
+        try {
+            return JSON.readTree(text(body));
+        } catch (JsonProcessingException broken) {
+            throw malformed(broken);
+        }
+    }
+
+    /// An error of the parser, for its client.
+    public static BadRequest malformed(JsonProcessingException broken) {
+        var place = broken.getLocation();
+        return new BadRequest(
+                "malformed JSON at line %d, column %d: %s"
+                        .formatted(
+                                place == null ? 1 : place.getLineNr(),
+                                place == null ? 1 : place.getColumnNr(),
+                                reason(broken)));
+    }
+
+    /// The text of a body. The parser would accept some invalid UTF-8.
+    public static String text(ByteBuffer body) throws BadRequest {
+        var rest = body.duplicate();
+        try {
+            return UTF_8.newDecoder().decode(rest).toString();
+        } catch (CharacterCodingException _) {
+            var place = rest.position() - body.position() + 1;
+            throw new BadRequest("malformed JSON: byte %d is no UTF-8".formatted(place));
+        }
+    }
+
+    /// The parser's message, without its remark on where an unfinished object began.
+    private static String reason(JsonProcessingException broken) {
+        var words = String.valueOf(broken.getOriginalMessage());
+        var aside = words.indexOf(" (start marker");
+        return aside < 0 ? words : words.substring(0, aside);
+    }
+}

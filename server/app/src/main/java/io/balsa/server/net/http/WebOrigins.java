@@ -1,0 +1,68 @@
+package io.balsa.server.net.http;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/// Decides which web pages may use the HTTP routes (CORS). Browsers send the site of a page in the
+/// header `Origin`; other programs do not.
+///
+/// Pages of other sites are refused, unless they are allowed. Without that, any page that somebody
+/// visits could write to a member that his machine can reach: browsers keep only the answer from
+/// it.
+///
+/// Pages of the other members are allowed: they are consoles of the same cluster, which go on with
+/// this member when theirs has stopped.
+///
+/// @param allowed origins such as `https://example.com`, or `*` for all
+/// @param members the origins of the members' own pages
+public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<String>> members)
+        implements HttpHandler {
+    /// Allows every site.
+    private static final String ALL = "*";
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        var origin = request.header("origin").orElse("");
+        if (origin.isEmpty() || isOwn(origin, request)) {
+            return handler.handle(request);
+        }
+        if (!allowed.contains(ALL)
+                && !allowed.contains(origin)
+                && !members.get().contains(origin)) {
+            return completedStage(
+                    HttpResponse.error(
+                            403,
+                            "web pages of %s may not use this member: add it to http.cors_origins"
+                                    .formatted(origin)));
+        }
+        if (request.method() == HttpMethod.OPTIONS) {
+            var permission =
+                    Map.of(
+                            "access-control-allow-methods", "GET, POST, PUT, DELETE, OPTIONS",
+                            "access-control-allow-headers", "accept, content-type, authorization",
+                            "access-control-max-age", "600");
+            var answer = new HttpResponse(204, permission, ByteBuffer.allocate(0));
+            return completedStage(readable(answer, origin));
+        }
+        return handler.handle(request).thenApply(response -> readable(response, origin));
+    }
+
+    private static HttpResponse readable(HttpResponse response, String origin) {
+        return response.with("access-control-allow-origin", origin).with("vary", "origin");
+    }
+
+    /// Was the page served by this member? [AllowedHosts] has checked the host.
+    private static boolean isOwn(String origin, HttpRequest request) {
+        return request.header("host").filter(host -> origin.endsWith("://" + host)).isPresent();
+    }
+
+    @Override
+    public HttpResponse refused(HttpResponse refusal) {
+        return handler.refused(refusal);
+    }
+}

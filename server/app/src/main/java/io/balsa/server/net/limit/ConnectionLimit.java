@@ -1,0 +1,162 @@
+package io.balsa.server.net.limit;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SequencedSet;
+import java.util.TreeSet;
+
+/// Limits the number of connections, so that no client can keep others out. Thread-safe.
+///
+/// A connection that has sent a trusted request is *protected*: it is never displaced. At most
+/// seven eighths of the limit are protected. Beyond that, an owner can only take over the
+/// protection of the newest connection of the owner that has most.
+///
+/// At the limit, a new connection displaces the oldest unprotected one of the address or owner that
+/// has most of those. Because an eighth is always unprotected, a newcomer has time for its first
+/// request even while others connect from the same address as fast as they can.
+public final class ConnectionLimit {
+    private final int connectionsMax;
+
+    // Guarded by this.
+    private final Groups protectedSlots = new Groups();
+    private final Groups unprotectedSlots = new Groups();
+
+    /// The place of one connection.
+    public static final class Slot {
+        private final Runnable close;
+        private volatile boolean isProtected;
+
+        /// Null once the connection has ended or was displaced.
+        private @Nullable Group group;
+
+        private Slot(Runnable close) {
+            this.close = close;
+        }
+    }
+
+    /// Keeps an owner apart from an equal address.
+    private record Trusted(Object owner) {}
+
+    public ConnectionLimit(int connectionsMax) {
+        this.connectionsMax = connectionsMax;
+    }
+
+    /// Admits a new connection.
+    ///
+    /// @param close is called, on any thread, if the connection is displaced later
+    /// @return null if all connections are protected, which needs a limit below eight
+    public @Nullable Slot admit(Object address, Runnable close) {
+        var slot = new Slot(close);
+        Slot displaced = null;
+        synchronized (this) {
+            if (protectedSlots.size + unprotectedSlots.size >= connectionsMax) {
+                if (unprotectedSlots.size == 0) {
+                    return null;
+                }
+                displaced = unprotectedSlots.largest().slots.getFirst();
+                unprotectedSlots.remove(displaced);
+            }
+            unprotectedSlots.add(address, slot);
+        }
+        if (displaced != null) {
+            displaced.close.run();
+        }
+        return slot;
+    }
+
+    /// The connection has sent a trusted request.
+    public void trust(Slot slot, Object owner) {
+        if (!slot.isProtected) {
+            protect(slot, new Trusted(owner));
+        }
+    }
+
+    /// The connection has ended.
+    public synchronized void release(Slot slot) {
+        (slot.isProtected ? protectedSlots : unprotectedSlots).remove(slot);
+    }
+
+    private synchronized void protect(Slot slot, Trusted owner) {
+        if (slot.group == null || slot.isProtected) {
+            return;
+        }
+        unprotectedSlots.remove(slot);
+        if (protectedSlots.size >= connectionsMax - connectionsMax / 8) {
+            var largest = protectedSlots.largest();
+            if (largest.slots.size() <= protectedSlots.sizeOf(owner) + 1) {
+                unprotectedSlots.add(owner, slot);
+                return;
+            }
+            var demoted = largest.slots.getLast();
+            protectedSlots.remove(demoted);
+            demoted.isProtected = false;
+            unprotectedSlots.add(largest.key, demoted);
+        }
+        protectedSlots.add(owner, slot);
+        slot.isProtected = true;
+    }
+
+    /// The connections of one address or owner, oldest first.
+    private static final class Group {
+        final Object key;
+        final long number;
+        final SequencedSet<Slot> slots = new LinkedHashSet<>();
+
+        Group(Object key, long number) {
+            this.key = key;
+            this.number = number;
+        }
+    }
+
+    private static final class Groups {
+        private final Map<Object, Group> byKey = new HashMap<>();
+
+        /// The largest first, and of equal ones the oldest.
+        private final NavigableSet<Group> bySize =
+                new TreeSet<>(
+                        Comparator.<Group>comparingInt(group -> -group.slots.size())
+                                .thenComparingLong(group -> group.number));
+
+        private long created;
+        int size;
+
+        Group largest() {
+            return bySize.first();
+        }
+
+        int sizeOf(Object key) {
+            var group = byKey.get(key);
+            return group == null ? 0 : group.slots.size();
+        }
+
+        void add(Object key, Slot slot) {
+            var group = byKey.computeIfAbsent(key, _ -> new Group(key, created++));
+            bySize.remove(group);
+            group.slots.add(slot);
+            bySize.add(group);
+            slot.group = group;
+            size++;
+        }
+
+        void remove(Slot slot) {
+            var group = slot.group;
+            if (group == null) {
+                return;
+            }
+            bySize.remove(group);
+            group.slots.remove(slot);
+            if (group.slots.isEmpty()) {
+                byKey.remove(group.key);
+            } else {
+                bySize.add(group);
+            }
+            slot.group = null;
+            size--;
+        }
+    }
+}

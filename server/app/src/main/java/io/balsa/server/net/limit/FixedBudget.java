@@ -1,0 +1,34 @@
+package io.balsa.server.net.limit;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The budget of one connection. The last quarter is for small messages, and the last eighth for
+/// those that arrive at once.
+public final class FixedBudget implements MemoryBudget {
+    private final long bytesMax;
+    private final AtomicLong used = new AtomicLong();
+
+    public FixedBudget(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    public long used() {
+        return used.get();
+    }
+
+    @Override
+    public Grant take(long bytes, boolean isSmall) {
+        var max = isSmall ? bytesMax : bytesMax - bytesMax / 4;
+        for (var before = used.get(); before + bytes <= max; before = used.get()) {
+            if (used.compareAndSet(before, before + bytes)) {
+                return before + bytes > bytesMax - bytesMax / 8 ? Grant.NEARLY_FULL : Grant.GRANTED;
+            }
+        }
+        return Grant.REFUSED;
+    }
+
+    @Override
+    public void giveBack(long bytes) {
+        used.addAndGet(-bytes);
+    }
+}

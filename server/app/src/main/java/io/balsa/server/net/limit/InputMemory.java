@@ -1,0 +1,142 @@
+package io.balsa.server.net.limit;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.ByteToMessageDecoder;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/// Limits what gRPC keeps of the bytes that a connection receives. Over the limit, the connection
+/// is closed.
+///
+/// An incomplete message, or one that its service has not asked for yet, keeps the whole buffer of
+/// each of its frames. So one byte can keep 64 KiB, and the budget for requests counts only the
+/// byte. A stream also stays in memory after its call has ended, until the client ends its side.
+///
+/// Belongs to the event loop of the connection.
+public final class InputMemory implements ByteToMessageDecoder.Cumulator {
+    /// The approximate memory of gRPC's objects for a frame that waits.
+    private static final int FRAME_BYTES = 250;
+
+    /// The approximate memory of a stream whose call has ended.
+    private static final int STREAM_BYTES = 2 << 10;
+
+    /// So many buffers can be looked at after every read.
+    private static final int FEW = 16;
+
+    private static final int LOOK_SECONDS = 1;
+
+    private final Channel channel;
+    private final Supplier<MemoryBudget> owner;
+    private final IntSupplier endedStreams;
+    private final Runnable onFull;
+    private MemoryBudget budget;
+    private Reservation memory;
+    private long bufferBytes;
+
+    /// Counted only by the timer, because an honest client ends such streams a moment later.
+    private int lingeringStreams;
+
+    /// Buffers of which gRPC still had parts at the last look. References of our own make it
+    /// certain that nobody else uses them again meanwhile.
+    private final Deque<ByteBuf> kept = new ArrayDeque<>();
+
+    /// So many are looked at after a read. It grows with their number, or a client could make us
+    /// look at thousands after each byte.
+    private int lookAt;
+
+    private boolean isLookPlanned;
+
+    /// @param owner the budget of the connection's current owner
+    /// @param endedStreams the number of open streams without a call
+    /// @param onFull closes the connection
+    public InputMemory(
+            Channel channel,
+            Supplier<MemoryBudget> owner,
+            IntSupplier endedStreams,
+            Runnable onFull) {
+        this.channel = channel;
+        this.owner = owner;
+        this.endedStreams = endedStreams;
+        this.budget = owner.get();
+        this.memory = budget.reservation();
+        this.onFull = onFull;
+        channel.closeFuture().addListener(_ -> end());
+    }
+
+    /// Joins what has arrived with the rest of an incomplete frame, as usual.
+    @Override
+    @SuppressWarnings("ReferenceEquality") // Buffers are equal if their bytes are.
+    public ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf rest, ByteBuf arrived) {
+        var joined = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, rest, arrived);
+        if (joined != kept.peekLast() && channel.isOpen()) {
+            kept.add(joined.retain());
+        }
+        return joined;
+    }
+
+    /// What has arrived was read.
+    public void onReadComplete() {
+        if (kept.size() <= FEW || kept.size() >= lookAt) {
+            look();
+        }
+        reserve();
+    }
+
+    private void look() {
+        var bytes = 0L;
+        for (var each = kept.iterator(); each.hasNext(); ) {
+            var buffer = each.next();
+            var others = buffer.refCnt() - 1;
+            if (others == 0) {
+                each.remove();
+                buffer.release();
+            } else {
+                bytes += buffer.capacity() + (long) others * FRAME_BYTES;
+            }
+        }
+        lookAt = 2 * kept.size();
+        bufferBytes = bytes;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Another object stands for another owner.
+    private void reserve() {
+        if (!channel.isOpen()) {
+            return;
+        }
+        if (owner.get() != budget) {
+            memory.end();
+            budget = owner.get();
+            memory = budget.reservation();
+        }
+        var ended = endedStreams.getAsInt();
+        lingeringStreams = Math.min(lingeringStreams, ended);
+        var bytes = bufferBytes + (long) lingeringStreams * STREAM_BYTES;
+        if (!memory.resize(bytes)) {
+            onFull.run();
+        } else if ((bytes > 0 || ended > 0) && !isLookPlanned) {
+            // The service may read the rest without another read here.
+            isLookPlanned = true;
+            var _ = channel.eventLoop().schedule(this::lookAgain, LOOK_SECONDS, SECONDS);
+        }
+    }
+
+    private void lookAgain() {
+        isLookPlanned = false;
+        lingeringStreams = endedStreams.getAsInt();
+        look();
+        reserve();
+    }
+
+    private void end() {
+        kept.forEach(ByteBuf::release);
+        kept.clear();
+        memory.end();
+    }
+}

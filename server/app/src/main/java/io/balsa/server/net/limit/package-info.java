@@ -1,0 +1,9 @@
+/// How the clients of a port share memory ([SharedBudget]), connections ([ConnectionLimit]) and the
+/// event loops ([ReadThrottle]), so that none can take what another needs.
+///
+/// An *owner* is any object that stands for a principal. Nothing is kept for an owner that holds
+/// nothing.
+@NullMarked
+package io.balsa.server.net.limit;
+
+import org.jspecify.annotations.NullMarked;

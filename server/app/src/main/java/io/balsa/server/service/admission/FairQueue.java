@@ -1,0 +1,236 @@
+package io.balsa.server.service.admission;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.RequestFailure;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+
+/// A semaphore whose permits are shared fairly: owners take turns, and so do the connections of one
+/// owner. The requests of one connection get their permits in order.
+///
+/// However many requests an owner has queued, another owner waits only for those that are in
+/// progress, which are bounded by [Limits#ownerUnitsMax]. Requests that were cancelled or have
+/// waited too long are dropped when their turn comes. An owner without requests takes no memory.
+///
+/// Thread-safe. Futures are completed outside the lock, on the thread that releases a permit.
+public final class FairQueue {
+    private final Limits limits;
+    private final LongSupplier nanoClock;
+
+    // Guarded by this.
+    private final Map<Object, Owner> owners = new HashMap<>();
+
+    /// Owners whose next request waits only for [Limits#permitsMax]. The first one is next.
+    private final SequencedSet<Owner> ready = new LinkedHashSet<>();
+
+    private int permits;
+
+    /// The limits of a queue.
+    ///
+    /// @param permitsMax requests of all owners that may be in progress
+    /// @param ownerUnitsMax the sum of the units of an owner's requests in progress. A larger
+    ///   request runs alone
+    /// @param ownerWaitingMax over so many waiting units, the owner's connection with the most
+    ///   waiting requests loses its last one
+    /// @param timeoutNanos how long a request may wait
+    public record Limits(
+            int permitsMax, int ownerUnitsMax, int ownerWaitingMax, long timeoutNanos) {}
+
+    public FairQueue(Limits limits, LongSupplier nanoClock) {
+        this.limits = limits;
+        this.nanoClock = nanoClock;
+    }
+
+    /// Completes when it is the claimant's turn, usually at once. Fails with a [RequestFailure] if
+    /// the request is dropped.
+    public CompletableFuture<Permit> acquire(Claimant claimant, int units) {
+        Waiter waiter;
+        List<Runnable> outcomes;
+        synchronized (this) {
+            var owner = owners.computeIfAbsent(claimant.owner(), Owner::new);
+            if (owner.waiting == 0 && permits < limits.permitsMax && hasRoom(owner, units)) {
+                return completedFuture(new Permit(owner, units));
+            }
+            waiter = new Waiter(claimant, units, nanoClock.getAsLong(), new CompletableFuture<>());
+            owner.add(waiter);
+            outcomes = dispatch(owner);
+            while (owner.waiting > 1 && owner.waitingUnits > limits.ownerWaitingMax) {
+                var last = owner.removeFromLongest();
+                outcomes.add(() -> last.turn.completeExceptionally(overloaded()));
+                outcomes.addAll(dispatch(owner));
+            }
+        }
+        outcomes.forEach(Runnable::run);
+        return claimant.cancellation().interrupts(waiter.turn);
+    }
+
+    private boolean hasRoom(Owner owner, int units) {
+        return owner.units == 0 || units <= limits.ownerUnitsMax - owner.units;
+    }
+
+    /// Hands out the permits that are free after `changed` has changed.
+    private List<Runnable> dispatch(Owner changed) {
+        var outcomes = new ArrayList<Runnable>(0);
+        review(changed);
+        while (permits < limits.permitsMax && !ready.isEmpty()) {
+            var owner = ready.removeFirst();
+            if (owner.waiting > 0 && hasRoom(owner, owner.next().units)) {
+                outcomes.add(serve(owner, owner.removeNext()));
+            }
+            review(owner);
+        }
+        return outcomes;
+    }
+
+    private Runnable serve(Owner owner, Waiter waiter) {
+        if (waiter.claimant.cancellation().isCancelled()) {
+            return () -> waiter.turn.completeExceptionally(RequestFailure.cancelled());
+        }
+        if (nanoClock.getAsLong() - waiter.sinceNanos > limits.timeoutNanos) {
+            return () -> waiter.turn.completeExceptionally(overloaded());
+        }
+        var permit = new Permit(owner, waiter.units);
+        return () -> {
+            if (!waiter.turn.complete(permit)) {
+                permit.release();
+            }
+        };
+    }
+
+    private void review(Owner owner) {
+        if (owner.waiting > 0 && hasRoom(owner, owner.next().units)) {
+            ready.add(owner);
+        } else if (owner.waiting == 0 && owner.units == 0) {
+            owners.remove(owner.key, owner);
+        }
+    }
+
+    private static RequestFailure overloaded() {
+        return RequestFailure.dropped(
+                FailureCategory.OVERLOADED,
+                "too many requests of this client are waiting at this member: send fewer at a"
+                        + " time, and retry");
+    }
+
+    /// The number of owners with requests that wait or are in progress.
+    synchronized int owners() {
+        return owners.size();
+    }
+
+    /// The right to do some work. It must be released.
+    public final class Permit {
+        private final Owner owner;
+        private final int units;
+        private boolean isCounted = true;
+
+        private Permit(Owner owner, int units) {
+            this.owner = owner;
+            this.units = units;
+            owner.units += units;
+            permits++;
+        }
+
+        /// Lets the next request begin. Call it once.
+        public void release() {
+            release(units);
+        }
+
+        /// Lets other owners go on at once, and this one after a pause.
+        ///
+        /// @param timer runs short tasks
+        public void releaseAfter(long pauseNanos, ScheduledExecutorService timer) {
+            if (pauseNanos <= 0) {
+                release();
+                return;
+            }
+            release(0);
+            try {
+                var _ = timer.schedule(() -> release(units), pauseNanos, NANOSECONDS);
+            } catch (RejectedExecutionException stopping) {
+                release(units);
+            }
+        }
+
+        private void release(int ownerUnits) {
+            List<Runnable> outcomes;
+            synchronized (FairQueue.this) {
+                permits -= isCounted ? 1 : 0;
+                isCounted = false;
+                owner.units -= ownerUnits;
+                outcomes = dispatch(owner);
+            }
+            outcomes.forEach(Runnable::run);
+        }
+    }
+
+    private record Waiter(
+            Claimant claimant, int units, long sinceNanos, CompletableFuture<Permit> turn) {}
+
+    private static final class Owner {
+        final Object key;
+
+        /// The waiting requests by connection. The first connection is next.
+        final SequencedMap<Object, Deque<Waiter>> connections = new LinkedHashMap<>();
+
+        int waiting;
+        long waitingUnits;
+        int units;
+
+        Owner(Object key) {
+            this.key = key;
+        }
+
+        void add(Waiter waiter) {
+            connections
+                    .computeIfAbsent(waiter.claimant.connection(), _ -> new ArrayDeque<>())
+                    .add(waiter);
+            waiting++;
+            waitingUnits += waiter.units;
+        }
+
+        Waiter next() {
+            return connections.firstEntry().getValue().getFirst();
+        }
+
+        Waiter removeNext() {
+            var first = connections.pollFirstEntry();
+            var waiter = first.getValue().removeFirst();
+            if (!first.getValue().isEmpty()) {
+                connections.put(first.getKey(), first.getValue());
+            }
+            waiting--;
+            waitingUnits -= waiter.units;
+            return waiter;
+        }
+
+        Waiter removeFromLongest() {
+            var longest =
+                    Collections.max(connections.values(), Comparator.comparingInt(Deque::size));
+            var waiter = longest.removeLast();
+            if (longest.isEmpty()) {
+                connections.remove(waiter.claimant.connection());
+            }
+            waiting--;
+            waitingUnits -= waiter.units;
+            return waiter;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.balsa.server.service.admission;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.sun.management.ThreadMXBean;
+
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.LongUnaryOperator;
+
+/// The threads for work whose cost a client chooses: large reads, searches, and decoding and
+/// encoding large messages. Thread-safe.
+///
+/// Owners take turns, and none gets all threads, so another's task starts at once. The cost of each
+/// task is measured, and an owner who is ahead of its pace pauses.
+public final class Workers implements AutoCloseable {
+    static final int CPUS = Runtime.getRuntime().availableProcessors();
+
+    /// Half of the CPUs for one owner. The other half is for the rest of the member.
+    private static final int OWNER_THREADS = Math.max(1, CPUS / 2);
+
+    private static final int THREADS = OWNER_THREADS + 1;
+    private static final int WAITING_MAX = 16_384;
+
+    /// What a task allocates costs time later, when the garbage collector pauses all requests.
+    private static final long COLLECTION_NANOS_PER_BYTE = 2;
+
+    private static final long BURST_NANOS = MILLISECONDS.toNanos(500);
+
+    /// For one task. Well below the timeout of the requests that wait meanwhile.
+    private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(2);
+
+    /// The owner whose turn it is on the current thread.
+    private static final ScopedValue<Object> TURN = ScopedValue.newInstance();
+
+    private final FairQueue queue;
+
+    private final Pacer pacer = new Pacer(BURST_NANOS);
+    private final ScheduledExecutorService timer;
+    private final ThreadPoolExecutor threads;
+
+    /// @param timer runs short tasks
+    /// @param timeoutNanos how long a task may wait for a thread
+    Workers(ScheduledExecutorService timer, long timeoutNanos) {
+        this.timer = timer;
+        var limits = new FairQueue.Limits(THREADS, OWNER_THREADS, WAITING_MAX, timeoutNanos);
+        this.queue = new FairQueue(limits, System::nanoTime);
+        this.threads = threads("worker-", THREADS);
+    }
+
+    /// Daemon threads that exist only while they are needed. They drop tasks after their shutdown.
+    public static ThreadPoolExecutor threads(String name, int count) {
+        var threads =
+                new ThreadPoolExecutor(
+                        count,
+                        count,
+                        10,
+                        SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().daemon().name(name, 1).factory(),
+                        new ThreadPoolExecutor.DiscardPolicy());
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
+    }
+
+    /// Runs `task` in the claimant's turn. The future completes on the worker, and what depends on
+    /// it counts as part of the task.
+    ///
+    /// @param pace from the cost of the task, the time in which its owner may have one such task;
+    ///   both in nanoseconds
+    <T> CompletableFuture<T> run(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
+        var result = new CompletableFuture<T>();
+        var _ =
+                queue.acquire(claimant, 1)
+                        .whenComplete((permit, dropped) -> {
+                            if (dropped != null) {
+                                result.completeExceptionally(dropped);
+                                return;
+                            }
+                            threads.execute(() -> {
+                                var pause =
+                                        takeTurn(claimant.owner(), pace, () -> call(task, result));
+                                permit.releaseAfter(pause, timer);
+                            });
+                        });
+        return result;
+    }
+
+    /// Like [#run], but at once if the current thread is a worker in the claimant's turn.
+    <T> CompletableFuture<T> finish(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
+        if (!TURN.isBound() || !TURN.get().equals(claimant.owner())) {
+            return run(claimant, pace, task);
+        }
+        var result = new CompletableFuture<T>();
+        call(task, result);
+        return result;
+    }
+
+    /// Returns the nanoseconds for which the owner must pause afterwards.
+    private long takeTurn(Object owner, LongUnaryOperator pace, Runnable task) {
+        var start = System.nanoTime();
+        var allocatedBefore = allocatedBytes();
+        ScopedValue.where(TURN, owner).run(task);
+        var elapsed = System.nanoTime() - start;
+        var cost = elapsed + (allocatedBytes() - allocatedBefore) * COLLECTION_NANOS_PER_BYTE;
+        var period = Math.min(pace.applyAsLong(cost), elapsed + PAUSE_NANOS_MAX);
+        return period == 0 ? 0 : pacer.charge(owner, period, start) - elapsed;
+    }
+
+    private static <T> void call(Callable<T> task, CompletableFuture<T> result) {
+        try {
+            result.complete(task.call());
+        } catch (Exception | Error failure) {
+            result.completeExceptionally(failure);
+        }
+    }
+
+    private static long allocatedBytes() {
+        return ManagementFactory.getThreadMXBean() instanceof ThreadMXBean thread
+                ? thread.getCurrentThreadAllocatedBytes()
+                : 0;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,8 @@
+/// Shares a member among its clients, so that none can starve another.
+///
+/// Start with [Budgets]. [FairQueue] makes the requests of one principal wait for each other, and
+/// [Workers] run what is too expensive for the apply thread and the event loops.
+@NullMarked
+package io.balsa.server.service.admission;
+
+import org.jspecify.annotations.NullMarked;

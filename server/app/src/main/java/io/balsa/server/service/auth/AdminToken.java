@@ -1,0 +1,100 @@
+package io.balsa.server.service.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.server.service.auth.TokenFile.UnusableException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// The admin token, from a file that may be replaced while the member runs.
+///
+/// The file is checked regularly. New content is used once two checks have found it unchanged. If
+/// the file is missing or invalid, one log line says so, and the old token stays valid.
+public final class AdminToken implements AutoCloseable {
+    /// How often the file is checked. A change is used after two checks at most.
+    public static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdminToken.class);
+
+    private final TokenFile file;
+    private final ScheduledExecutorService watch;
+    private volatile String text;
+    private @Nullable String seen;
+    private @Nullable String complaint;
+
+    private AdminToken(TokenFile file, String text) {
+        this.file = file;
+        this.text = text;
+        // Its thread starts with its first task.
+        this.watch =
+                Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name("admin-token").factory());
+    }
+
+    /// Reads `file`, and then checks it every [#PAUSE].
+    ///
+    /// @throws UnusableException if it contains no token
+    public static AdminToken open(TokenFile file) throws UnusableException {
+        return open(file, PAUSE);
+    }
+
+    /// Reads `file`, and then checks it at another interval.
+    static AdminToken open(TokenFile file, Duration pause) throws UnusableException {
+        var token = unwatched(file);
+        var _ =
+                token.watch.scheduleWithFixedDelay(
+                        token::look, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+        return token;
+    }
+
+    /// Reads `file`. Only the caller of [#look] checks it again.
+    static AdminToken unwatched(TokenFile file) throws UnusableException {
+        return new AdminToken(file, file.read());
+    }
+
+    /// Is this the present token? Always takes the same time, so that nobody can guess it character
+    /// by character.
+    boolean matches(String said) {
+        return MessageDigest.isEqual(text.getBytes(UTF_8), said.getBytes(UTF_8));
+    }
+
+    /// Checks the file once.
+    synchronized void look() {
+        try {
+            var found = file.read();
+            complaint = null;
+            if (found.equals(seen) && !found.equals(text)) {
+                text = found;
+                LOG.info("the new admin token in {} is valid now, the old one is not", file.path());
+            }
+            seen = found;
+        } catch (UnusableException unusable) {
+            var why = "" + unusable.getMessage();
+            if (why.equals(seen) && !why.equals(complaint)) {
+                complaint = why;
+                LOG.warn("the admin token cannot be read again, the old one stays: {}", why);
+            }
+            seen = why;
+        }
+    }
+
+    /// Stops checking the file. The token stays valid.
+    @Override
+    public void close() {
+        watch.shutdownNow();
+    }
+
+    /// Does not show the token.
+    @Override
+    public String toString() {
+        return "admin token of " + file.path();
+    }
+}

@@ -1,0 +1,89 @@
+package io.balsa.server.service.auth;
+
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+
+import javax.naming.NamingException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/// Finds out who a client is. Thread-safe.
+///
+/// A client sends the token that it got for its password, or the admin token, which stands for the
+/// user `root`. Without a token, the common name of its certificate is the name of its user.
+///
+/// @param adminToken null if none is configured
+/// @param commonNameIsUser false if certificates only admit a client to the port
+public record Authenticator(
+        UserTokens tokens, @Nullable AdminToken adminToken, boolean commonNameIsUser) {
+    /// Where a TLS session keeps the identity of its certificate.
+    private static final String SESSION_KEY = "io.balsa.identity";
+
+    private static final Identity NOBODY =
+            new Identity(Principal.ANONYMOUS, Identity.Token.NONE, false);
+    private static final Principal ROOT = new Principal.User(AuthState.ROOT);
+
+    /// What these credentials prove, given these users.
+    ///
+    /// @param token null if the client sent none
+    /// @param session null without TLS
+    public Identity identify(
+            AuthState state, @Nullable String token, @Nullable SSLSession session) {
+        var byCertificate = session == null ? NOBODY : identify(session);
+        if (token == null) {
+            return byCertificate;
+        }
+        var hasCertificate = byCertificate.hasCertificate();
+        if (adminToken != null && adminToken.matches(token)) {
+            return new Identity(ROOT, Identity.Token.ADMIN, hasCertificate);
+        }
+        var user = tokens.user(state, token);
+        return user == null
+                ? new Identity(Principal.ANONYMOUS, Identity.Token.INVALID, hasCertificate)
+                : new Identity(user, Identity.Token.USER, hasCertificate);
+    }
+
+    private Identity identify(SSLSession session) {
+        if (session.getValue(SESSION_KEY) instanceof Identity known) {
+            return known;
+        }
+        Identity identity;
+        try {
+            var subject = session.getPeerPrincipal().getName();
+            identity =
+                    new Identity(
+                            commonNameIsUser ? user(subject) : Principal.ANONYMOUS,
+                            Identity.Token.NONE,
+                            true);
+        } catch (SSLPeerUnverifiedException _) {
+            identity = NOBODY;
+        }
+        session.putValue(SESSION_KEY, identity);
+        return identity;
+    }
+
+    /// The user that a certificate's subject (RFC 2253) names. It names none unless it has exactly
+    /// one common name: software disagrees on which of several counts, and the authority may have
+    /// checked another.
+    static Principal user(String subject) {
+        var names = new ArrayList<Object>();
+        try {
+            for (var part : new LdapName(subject).getRdns()) {
+                var values = part.toAttributes().get("CN");
+                for (var i = 0; values != null && i < values.size(); i++) {
+                    names.add(values.get(i));
+                }
+            }
+        } catch (NamingException _) {
+            return Principal.ANONYMOUS;
+        }
+        return names.size() == 1 && names.getFirst() instanceof String name && !name.isEmpty()
+                ? new Principal.User(name)
+                : Principal.ANONYMOUS;
+    }
+}

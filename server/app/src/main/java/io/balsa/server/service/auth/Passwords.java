@@ -1,0 +1,262 @@
+package io.balsa.server.service.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.service.admission.Claimant;
+import io.balsa.server.service.admission.FairQueue;
+import io.balsa.server.service.admission.Workers;
+
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.jspecify.annotations.Nullable;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/// Hashes and checks passwords with Argon2id (RFC 9106). Thread-safe.
+///
+/// A hash takes tens of milliseconds and 19 MiB, which is what limits guessing. One thread computes
+/// them. Networks take turns on it, and one that has sent a wrong password pauses.
+///
+/// Many clients log in again for each stream, and must not wait for those who guess. So a password
+/// that was right is remembered, and accepted at once. That shortcut would also tell a guesser at
+/// once that a password is wrong, whatever becomes of the request afterwards. So each miss closes
+/// the shortcut for that user name for a while. Attempts in that time wait in a queue of their own,
+/// with a longer pause. They delay no other user of their network.
+public final class Passwords implements AutoCloseable {
+    /// The pause of a network after a wrong password.
+    private static final long PAUSE_NANOS = MILLISECONDS.toNanos(200);
+
+    /// For how long a miss closes the shortcut, and the pause after a wrong password in that time.
+    static final long SUSPICION_NANOS = SECONDS.toNanos(2);
+
+    /// The logins of one network that may wait.
+    private static final int WAITING_MAX = 1_000;
+
+    /// Longer passwords are not looked at on the caller's thread.
+    private static final int SHORTCUT_CHARACTERS_MAX = 1_024;
+
+    private static final int MEMORY_KIB = 19 << 10;
+    private static final int SPARE_BLOCKS = 8;
+    private static final int ITERATIONS = 2;
+    private static final int HASH_BYTES = 32;
+    private static final int SALT_BYTES = 16;
+    private static final String DIGEST = "HmacSHA256";
+
+    /// Of right passwords; those that were used least recently are checked in full again.
+    private static final int KNOWN_MAX = 10_000;
+
+    /// What hashes of etcd begin with.
+    private static final String BCRYPT = "$2";
+
+    /// A hash names what it was made with: variant, version, memory in KiB, iterations, threads,
+    /// salt and hash. So the numbers above can change.
+    private static final Pattern HASH =
+            Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d+),t=(\\d+),p=1\\$([^$]+)\\$([^$]+)");
+
+    private final SecureRandom random = new SecureRandom();
+
+    /// For digests of right passwords. It never leaves this process, nor do they.
+    private final SecretKeySpec key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
+
+    /// The memory of the hashes, for as long as their thread exists. Garbage of that size would
+    /// keep the collector busy.
+    private static final ThreadLocal<Argon2BytesGenerator.BlockPool> MEMORY =
+            ThreadLocal.withInitial(
+                    () -> new Argon2BytesGenerator.FixedBlockPool(MEMORY_KIB + SPARE_BLOCKS));
+
+    /// The digests of passwords that were right, by their hashes.
+    private final Map<String, byte[]> remembered = Collections.synchronizedMap(recentlyUsed());
+
+    /// When the shortcut was last missed, by the hash code of the user name, which may be long.
+    /// Guarded by this.
+    private final Map<Integer, Long> misses = recentlyUsed();
+
+    private final ThreadPoolExecutor thread = Workers.threads("passwords-", 1);
+    private final FairQueue queue;
+    private final ScheduledExecutorService timer;
+    private final LongSupplier nanoClock;
+
+    /// @param timer runs short tasks
+    /// @param timeoutNanos how long a password may wait for its turn
+    public Passwords(ScheduledExecutorService timer, long timeoutNanos, LongSupplier nanoClock) {
+        this.queue =
+                new FairQueue(new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos), nanoClock);
+        this.timer = timer;
+        this.nanoClock = nanoClock;
+    }
+
+    private static <K, V> Map<K, V> recentlyUsed() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+                return size() > KNOWN_MAX;
+            }
+        };
+    }
+
+    /// Can this be the hash of a password, as etcd makes it?
+    public static boolean isHash(String text) {
+        return text.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
+    }
+
+    /// The hash of a new password.
+    public CompletableFuture<String> hash(Claimant client, String password) {
+        return inTurn(client, () -> newHash(password), _ -> 0);
+    }
+
+    private String newHash(String password) {
+        var salt = randomBytes(SALT_BYTES);
+        var hash = argon2(password, salt, MEMORY_KIB, ITERATIONS);
+        var text = Base64.getEncoder().withoutPadding();
+        return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
+                .formatted(
+                        MEMORY_KIB,
+                        ITERATIONS,
+                        text.encodeToString(salt),
+                        text.encodeToString(hash));
+    }
+
+    /// Is this the password? Fails with a [io.balsa.server.service.store.RequestFailure] if it was
+    /// not checked.
+    ///
+    /// @param hash empty if there is none: the result is false, and takes as long
+    public CompletableFuture<Boolean> check(
+            Claimant client, String user, String password, String hash) {
+        var digest = password.length() <= SHORTCUT_CHARACTERS_MAX ? digest(password) : null;
+        Supplier<Boolean> inFull = () -> isRight(password, hash);
+        return switch (shortcut(user, digest, hash)) {
+            case HIT -> completedFuture(true);
+            case MISS -> inTurn(client, inFull, isRight -> isRight ? 0 : PAUSE_NANOS);
+            case SUSPECT ->
+                    inTurn(
+                            new Claimant(
+                                    new Suspects(client.owner()),
+                                    client.connection(),
+                                    client.cancellation()),
+                            inFull,
+                            isRight -> isRight ? 0 : SUSPICION_NANOS);
+        };
+    }
+
+    private enum Shortcut {
+        HIT,
+        MISS,
+
+        /// The shortcut was closed, or was missed again soon after it had opened.
+        SUSPECT
+    }
+
+    /// The attempts of a network that are [Shortcut#SUSPECT].
+    private record Suspects(Object network) {}
+
+    private synchronized Shortcut shortcut(String user, byte @Nullable [] digest, String hash) {
+        var now = nanoClock.getAsLong();
+        var missedAt = misses.get(user.hashCode());
+        if (missedAt != null && now - missedAt < SUSPICION_NANOS) {
+            return Shortcut.SUSPECT;
+        }
+        if (digest != null && MessageDigest.isEqual(digest, remembered.get(hash))) {
+            return Shortcut.HIT;
+        }
+        misses.put(user.hashCode(), now);
+        return missedAt != null && now - missedAt < 2 * SUSPICION_NANOS
+                ? Shortcut.SUSPECT
+                : Shortcut.MISS;
+    }
+
+    private boolean isRight(String password, String hash) {
+        var digest = digest(password);
+        var isRight = MessageDigest.isEqual(digest, remembered.get(hash)) || fits(password, hash);
+        if (isRight) {
+            remembered.put(hash, digest);
+        }
+        return isRight;
+    }
+
+    private <T> CompletableFuture<T> inTurn(
+            Claimant client, Supplier<T> task, ToLongFunction<T> pauseNanos) {
+        return queue.acquire(client, 1)
+                .thenCompose(permit ->
+                        CompletableFuture.supplyAsync(task, thread)
+                                .whenComplete((result, failure) ->
+                                        permit.releaseAfter(
+                                                failure == null
+                                                        ? pauseNanos.applyAsLong(result)
+                                                        : PAUSE_NANOS,
+                                                timer)));
+    }
+
+    private static boolean fits(String password, String hash) {
+        if (hash.startsWith(BCRYPT)) {
+            return OpenBSDBCrypt.checkPassword(hash, password.toCharArray());
+        }
+        var parts = HASH.matcher(hash);
+        if (!parts.matches()) {
+            var _ = argon2(password, new byte[SALT_BYTES], MEMORY_KIB, ITERATIONS);
+            return false;
+        }
+        var found =
+                argon2(
+                        password,
+                        Base64.getDecoder().decode(parts.group(3)),
+                        Integer.parseInt(parts.group(1)),
+                        Integer.parseInt(parts.group(2)));
+        return MessageDigest.isEqual(found, Base64.getDecoder().decode(parts.group(4)));
+    }
+
+    private byte[] randomBytes(int count) {
+        var bytes = new byte[count];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    private byte[] digest(String password) {
+        try {
+            var mac = Mac.getInstance(DIGEST);
+            mac.init(key);
+            return mac.doFinal(password.getBytes(UTF_8));
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every Java has " + DIGEST, missing);
+        }
+    }
+
+    private static byte[] argon2(String password, byte[] salt, int memoryKib, int iterations) {
+        var generator = new Argon2BytesGenerator();
+        generator.init(
+                new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                        .withSalt(salt)
+                        .withMemoryAsKB(memoryKib)
+                        .withIterations(iterations)
+                        .withParallelism(1)
+                        .withBlockPool(MEMORY.get())
+                        .build());
+        var hash = new byte[HASH_BYTES];
+        generator.generateBytes(password.getBytes(UTF_8), hash);
+        return hash;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

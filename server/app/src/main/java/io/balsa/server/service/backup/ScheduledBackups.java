@@ -1,0 +1,141 @@
+package io.balsa.server.service.backup;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// Saves the store regularly, and deletes old backups. Each one includes every write that was
+/// acknowledged before it began, so there is none while the group has no leader.
+///
+/// The time of the newest file counts, so a restart changes nothing. After a failure, the next
+/// attempt comes a minute later.
+public final class ScheduledBackups {
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+    private static final long BETWEEN_LOOKS_SECONDS = 60;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final Schedule schedule;
+    private final BackupFolder folder;
+    private final ReplicatedStore store;
+    private final long cluster;
+    private final SortSpace sorting;
+    private volatile @Nullable Instant newest;
+
+    // Only used by tasks of the clock.
+    private boolean isBusy;
+
+    /// When to save, and what to keep.
+    ///
+    /// @param folder the folder for the files, created if necessary
+    /// @param keptMax how many files to keep
+    public record Schedule(Path folder, Duration interval, int keptMax) {}
+
+    private ScheduledBackups(
+            Schedule schedule, ReplicatedStore store, long cluster, SortSpace sorting) {
+        this.schedule = schedule;
+        this.folder = new BackupFolder(schedule.folder, store.state().member().value());
+        this.store = store;
+        this.cluster = cluster;
+        this.sorting = sorting;
+    }
+
+    /// Starts the schedule, which ends when the clock stops.
+    ///
+    /// @param cluster the id of the cluster, which the files name
+    public static ScheduledBackups start(
+            Schedule schedule,
+            ReplicatedStore store,
+            long cluster,
+            SortSpace sorting,
+            ScheduledExecutorService clock) {
+        var backups = new ScheduledBackups(schedule, store, cluster, sorting);
+        var period = Math.min(BETWEEN_LOOKS_SECONDS, Math.max(1, schedule.interval.toSeconds()));
+        var _ = clock.scheduleWithFixedDelay(() -> backups.look(clock), 1, period, SECONDS);
+        return backups;
+    }
+
+    /// When the newest backup was made; null if there is none.
+    public @Nullable Instant newest() {
+        return newest;
+    }
+
+    private void look(ScheduledExecutorService clock) {
+        if (isBusy || !isDue(Instant.now())) {
+            return;
+        }
+        isBusy = true;
+        var _ =
+                store.ask(KvStore::content, Consistency.LINEARIZABLE)
+                        .thenAcceptAsync(this::save, Thread::startVirtualThread)
+                        .whenCompleteAsync(
+                                (_, failure) -> {
+                                    isBusy = false;
+                                    if (failure != null) {
+                                        complain(FailureCauses.of(failure));
+                                    }
+                                },
+                                clock);
+    }
+
+    /// A backup of the future is there after the clock was set back. It counts as none.
+    private boolean isDue(Instant now) {
+        try {
+            newest = folder.newest();
+        } catch (IOException unreadable) {
+            complain(unreadable);
+            return false;
+        }
+        var last = newest;
+        return last == null || last.isAfter(now) || !last.plus(schedule.interval).isAfter(now);
+    }
+
+    private void save(StoreContent content) {
+        var state = store.state();
+        var last = new EntryId(state.term(), state.appliedIndex());
+        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
+            var now = Instant.now();
+            var file =
+                    folder.save(
+                            now,
+                            out -> {
+                                var buffered = new BufferedOutputStream(out, BUFFER_BYTES);
+                                snapshot.writeTo(buffered);
+                                buffered.flush();
+                            });
+            newest = now;
+            LOG.info("saved {}", file);
+            folder.keep(schedule.keptMax);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private void complain(Throwable failure) {
+        var origin = failure.getCause();
+        var cause = origin == null ? failure : origin;
+        LOG.warn(
+                "no backup in {}: {}: {}",
+                schedule.folder,
+                cause.getClass().getSimpleName(),
+                String.valueOf(cause.getMessage()));
+    }
+}

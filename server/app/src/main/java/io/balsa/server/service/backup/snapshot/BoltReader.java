@@ -1,0 +1,215 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static io.balsa.server.service.backup.snapshot.BoltFormat.BRANCH;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.BUCKET_BYTES;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.ELEMENT_BYTES;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.HEADER_BYTES;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.IS_BUCKET;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.LEAF;
+import static io.balsa.server.service.backup.snapshot.BoltFormat.META_BYTES;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/// Reads a file in [BoltFormat]. Whatever is in the file, a read ends, and takes no more memory
+/// than the file is long.
+final class BoltReader implements Closeable {
+    private static final int SMALLEST_PAGE = 1 << 10;
+    private static final int LARGEST_PAGE = 1 << 16;
+
+    /// With two entries in each page, more than any file has.
+    private static final int DEPTH_MAX = 64;
+
+    private final FileChannel file;
+    private final long fileBytes;
+    private final Meta meta;
+    private long readBytes;
+
+    /// @param root the page that lists the buckets
+    private record Meta(int pageBytes, long root, long pages, long transaction) {}
+
+    private BoltReader(FileChannel file) throws IOException {
+        this.file = file;
+        this.fileBytes = file.size();
+        this.meta = newestMeta();
+    }
+
+    /// @throws IOException when this is no such file
+    static BoltReader open(Path path) throws IOException {
+        var file = FileChannel.open(path);
+        try {
+            return new BoltReader(file);
+        } catch (IOException | RuntimeException failure) {
+            file.close();
+            throw failure;
+        }
+    }
+
+    /// Of the two versions, the newer one that is not damaged.
+    private Meta newestMeta() throws IOException {
+        var newest = meta(0);
+        for (var bytes = SMALLEST_PAGE; bytes <= LARGEST_PAGE; bytes *= 2) {
+            var other = meta(bytes);
+            if (other != null
+                    && other.pageBytes == bytes
+                    && (newest == null || other.transaction > newest.transaction)) {
+                newest = other;
+            }
+        }
+        if (newest == null) {
+            throw new IOException(
+                    "it is no snapshot of etcd or Balsa, or its beginning is damaged");
+        }
+        if (newest.pages > fileBytes / newest.pageBytes) {
+            throw damaged("it was truncated");
+        }
+        return newest;
+    }
+
+    private @Nullable Meta meta(long position) throws IOException {
+        if (position + HEADER_BYTES + META_BYTES + Long.BYTES > fileBytes) {
+            return null;
+        }
+        var bytes = read(position + HEADER_BYTES, META_BYTES + Long.BYTES);
+        var pageBytes = bytes.getInt(8);
+        var isValid =
+                bytes.getInt(0) == BoltFormat.MAGIC
+                        && bytes.getInt(4) == BoltFormat.VERSION
+                        && bytes.getLong(META_BYTES) == BoltFormat.checksum(bytes, 0, META_BYTES)
+                        && pageBytes >= SMALLEST_PAGE
+                        && pageBytes <= LARGEST_PAGE;
+        return isValid
+                ? new Meta(pageBytes, bytes.getLong(16), bytes.getLong(40), bytes.getLong(48))
+                : null;
+    }
+
+    /// Passes the entries of a bucket to `taker`, in the order of their keys. A bucket that does
+    /// not exist is empty.
+    void forEach(String bucket, Taker taker) throws IOException {
+        var name = bucket.getBytes(UTF_8);
+        readBytes = 0;
+        new Walk(
+                        (key, value) -> {
+                            if (Arrays.equals(key, name)) {
+                                walk(value, taker);
+                            }
+                        },
+                        IS_BUCKET)
+                .tree(meta.root, 0);
+    }
+
+    /// The part of the file that the present [#forEach] has read, from 0 to 1.
+    double partRead() {
+        return Math.min(1, (double) readBytes / fileBytes);
+    }
+
+    private void walk(byte[] bucket, Taker taker) throws IOException {
+        if (bucket.length < BUCKET_BYTES) {
+            throw damaged("a bucket has no root");
+        }
+        var bytes = BoltFormat.buffer(bucket.length).put(bucket).clear();
+        var root = bytes.getLong(0);
+        var walk = new Walk(taker, 0);
+        if (root == 0) {
+            walk.page(bytes.position(BUCKET_BYTES).slice().order(bytes.order()), 0);
+        } else {
+            walk.tree(root, 0);
+        }
+    }
+
+    /// Goes through a tree.
+    private final class Walk {
+        private final Taker taker;
+        private final int kind;
+        private long bytesLeft = fileBytes;
+
+        /// @param kind the only kind of entries to show
+        Walk(Taker taker, int kind) {
+            this.taker = taker;
+            this.kind = kind;
+        }
+
+        void tree(long page, int depth) throws IOException {
+            var position =
+                    Math.multiplyHigh(page, meta.pageBytes) == 0 ? page * meta.pageBytes : -1;
+            if (depth > DEPTH_MAX || position <= 0 || position > fileBytes - meta.pageBytes) {
+                throw damaged("there is no page " + page);
+            }
+            var further = Integer.toUnsignedLong(read(position, HEADER_BYTES).getInt(12));
+            var bytes = (further + 1) * meta.pageBytes;
+            bytesLeft -= bytes;
+            if (bytesLeft < 0 || bytes > fileBytes - position || bytes > Integer.MAX_VALUE) {
+                throw damaged("page %d is too long".formatted(page));
+            }
+            readBytes += bytes;
+            page(read(position, (int) bytes), depth);
+        }
+
+        void page(ByteBuffer page, int depth) throws IOException {
+            if (page.capacity() < HEADER_BYTES) {
+                throw damaged("a page is cut off");
+            }
+            var pageKind = page.getShort(8);
+            var count = Short.toUnsignedInt(page.getShort(10));
+            if ((pageKind != BRANCH && pageKind != LEAF)
+                    || HEADER_BYTES + count * ELEMENT_BYTES > page.capacity()) {
+                throw damaged("a page is neither a branch nor a leaf");
+            }
+            var room = page.capacity();
+            for (var i = 0; i < count; i++) {
+                var at = HEADER_BYTES + i * ELEMENT_BYTES;
+                if (pageKind == BRANCH) {
+                    tree(page.getLong(at + 8), depth + 1);
+                } else if (page.getInt(at) == kind) {
+                    var key = at + Integer.toUnsignedLong(page.getInt(at + 4));
+                    var keyBytes = page.getInt(at + 8);
+                    var name = bytes(page, key, keyBytes);
+                    var value = bytes(page, key + keyBytes, page.getInt(at + 12));
+                    if ((long) name.length + value.length > room) {
+                        throw damaged("the entries of a page overlap");
+                    }
+                    room -= name.length + value.length;
+                    taker.take(name, value);
+                }
+            }
+        }
+
+        private byte[] bytes(ByteBuffer page, long from, int count) throws IOException {
+            if (count < 0 || from < 0 || from > page.capacity() - (long) count) {
+                throw damaged("an entry is longer than its page");
+            }
+            var bytes = new byte[count];
+            page.get((int) from, bytes);
+            return bytes;
+        }
+    }
+
+    private ByteBuffer read(long position, int count) throws IOException {
+        var bytes = BoltFormat.buffer(count);
+        while (bytes.hasRemaining()) {
+            if (file.read(bytes, position + bytes.position()) < 0) {
+                throw damaged("it is cut off");
+            }
+        }
+        return bytes.clear();
+    }
+
+    static IOException damaged(String what) {
+        return new IOException("it is damaged: " + what);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static java.util.Comparator.comparingLong;
+
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.server.api.etcd.EtcdResponses;
+import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.function.Consumer;
+
+/// The rows that etcd has in its bucket of changes for the same content: one for each change, in
+/// their order. Of what was compacted, only the pairs that stayed have one.
+final class ChangeRows implements Closeable {
+    private static final Comparator<KeyValue> ORDER =
+            comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::place);
+
+    private final StoreContent content;
+    private final long last;
+    private final SortedPairs old;
+
+    private long revision;
+    private long place;
+
+    private ChangeRows(StoreContent content, long last, SortedPairs old) {
+        this.content = content;
+        this.last = last;
+        this.old = old;
+    }
+
+    /// All rows.
+    static ChangeRows of(StoreContent content, SortSpace space) throws IOException {
+        return new ChangeRows(
+                content, content.revision(), SortedPairs.of(content::pairs, ORDER, space));
+    }
+
+    /// The rows that etcd hashes for a revision: of what was compacted, only the pairs that are
+    /// still there at that revision. If there is no pair at all then, it hashes all.
+    static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
+        var old = SortedPairs.of(taker -> hashedPairs(content, last, taker), ORDER, space);
+        return new ChangeRows(content, last, old);
+    }
+
+    private static void hashedPairs(StoreContent content, long last, Consumer<KeyValue> taker)
+            throws IOException {
+        var isEmpty = new boolean[] {true};
+        content.pairsAt(
+                last,
+                pair -> {
+                    isEmpty[0] = false;
+                    if (pair.modRevision() <= content.compactedRevision()) {
+                        taker.accept(pair);
+                    }
+                });
+        if (isEmpty[0]) {
+            content.pairs(taker);
+        }
+    }
+
+    void forEach(Taker taker) throws IOException {
+        revision = 0;
+        try {
+            old.forEach(pair -> pass(pair, taker));
+            content.changes(pair -> {
+                if (pair.modRevision() <= last) {
+                    pass(pair, taker);
+                }
+            });
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private void pass(KeyValue pair, Taker taker) {
+        // Pairs of snapshots from before there were places have them all at 0.
+        place = pair.modRevision() == revision ? Math.max(place + 1, pair.place()) : pair.place();
+        revision = pair.modRevision();
+        var isDelete = pair.version() == 0;
+        var kept = isDelete ? KeyValue.deleted(pair.key(), 0) : pair; // As in etcd, only the key.
+        try {
+            taker.take(
+                    new RowKey(revision, place, isDelete).encoded(),
+                    EtcdResponses.pair(kept).toByteArray());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        old.close();
+    }
+}

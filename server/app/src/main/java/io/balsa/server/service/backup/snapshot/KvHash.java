@@ -1,0 +1,24 @@
+package io.balsa.server.service.backup.snapshot;
+
+import io.balsa.kv.store.StoreContent;
+
+import java.io.IOException;
+import java.util.zip.CRC32C;
+
+/// The checksum of etcd's `HashKV`: the same writes lead to the same one here and there.
+public final class KvHash {
+    private KvHash() {}
+
+    /// The checksum of the changes up to a revision that can be read.
+    public static int of(StoreContent content, long revision, SortSpace space) throws IOException {
+        var checksum = new CRC32C();
+        checksum.update(SnapshotWriter.bytes(SnapshotWriter.CHANGES));
+        try (var rows = ChangeRows.hashed(content, revision, space)) {
+            rows.forEach((key, value) -> {
+                checksum.update(key);
+                checksum.update(value);
+            });
+        }
+        return (int) checksum.getValue();
+    }
+}

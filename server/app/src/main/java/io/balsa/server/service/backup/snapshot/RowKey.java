@@ -1,0 +1,34 @@
+package io.balsa.server.service.backup.snapshot;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+
+/// The key of a row in etcd's bucket of changes: `revision _ place`, and a `t` if the change
+/// deleted its key.
+///
+/// @param place the number of the change in its revision, from 0 on
+record RowKey(long revision, long place, boolean isDelete) {
+    /// The order of the rows.
+    static final Comparator<RowKey> ORDER =
+            Comparator.comparingLong(RowKey::revision).thenComparingLong(RowKey::place);
+
+    private static final int BYTES = 17;
+    private static final byte[] DELETED = {'t'};
+
+    byte[] encoded() {
+        var key = ByteBuffer.allocate(isDelete ? BYTES + 1 : BYTES);
+        key.putLong(revision).put((byte) '_').putLong(place);
+        return isDelete ? key.put(DELETED).array() : key.array();
+    }
+
+    /// @throws IllegalArgumentException when it is no such key
+    static RowKey of(byte[] key) {
+        var isDelete = key.length == BYTES + 1 && key[BYTES] == DELETED[0];
+        if ((key.length != BYTES && !isDelete) || key[Long.BYTES] != '_') {
+            throw new IllegalArgumentException("no revision: " + Arrays.toString(key));
+        }
+        var bytes = ByteBuffer.wrap(key);
+        return new RowKey(bytes.getLong(), bytes.getLong(Long.BYTES + 1), isDelete);
+    }
+}

@@ -1,0 +1,352 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static io.balsa.server.service.backup.snapshot.BoltReader.damaged;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.protobuf.CodedInputStream;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.Lease;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.server.Sha256;
+import io.balsa.server.api.etcd.ByteStrings;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// A snapshot that `etcdctl snapshot save` or `balsa snapshot save` wrote, or the database file of
+/// a stopped member of etcd.
+///
+/// The checksum finds damage, but anybody can compute one. So every number is also checked against
+/// its range when it is read, and a violation is an [IOException].
+public final class SnapshotFile implements StoreContent, Closeable {
+    /// The largest revision, version and auth revision in a snapshot. It leaves a restored store
+    /// more writes than it can ever make before a number overflows.
+    public static final long REVISION_MAX = 1L << 62;
+
+    /// The longest TTL of a lease, as in etcd.
+    public static final long TTL_SECONDS_MAX = 9_000_000_000L;
+
+    /// Databases consist of whole pages, so what is left is the checksum.
+    private static final int SMALLEST_UNIT = 512;
+
+    /// The revision of a store that was never written.
+    private static final long FIRST_REVISION = 1;
+
+    private static final long NEVER = -1;
+
+    private final BoltReader database;
+    private final String checksum;
+    private final long bytes;
+    private final SortSpace space;
+    private final Progress progress;
+    private final Map<String, byte[]> meta = new HashMap<>();
+    private final long compactedRevision;
+    private final long revision;
+
+    private SnapshotFile(
+            BoltReader database, String checksum, long bytes, SortSpace space, Progress progress)
+            throws IOException {
+        this.database = database;
+        this.checksum = checksum;
+        this.bytes = bytes;
+        this.space = space;
+        this.progress = progress;
+        database.forEach(
+                SnapshotWriter.META, (key, value) -> meta.put(new String(key, US_ASCII), value));
+        var first =
+                Math.max(
+                        compaction(SnapshotWriter.COMPACTED),
+                        compaction(SnapshotWriter.COMPACTION_SCHEDULED));
+        this.compactedRevision = first == 0 ? NEVER : first;
+        this.revision = Math.max(first, lastRowRevision());
+        var _ = leases();
+        UserRows.check(database);
+    }
+
+    /// The revision of a compaction; 0 for none. One that is only scheduled counts, too, because
+    /// etcd may have deleted a part of the history already.
+    private long compaction(String name) throws IOException {
+        var value = meta.get(name);
+        return value == null ? 0 : rowKey(value).revision();
+    }
+
+    /// The first write of a store is at the revision after the first one.
+    private long lastRowRevision() throws IOException {
+        var last = new RowKey[] {new RowKey(FIRST_REVISION, Long.MAX_VALUE, false)};
+        rows(
+                "reading",
+                (row, _) -> {
+                    if (RowKey.ORDER.compare(last[0], row) >= 0) {
+                        throw damaged("revision %d is out of order".formatted(row.revision()));
+                    }
+                    last[0] = row;
+                });
+        return last[0].revision();
+    }
+
+    /// Opens a snapshot after checking its checksum.
+    ///
+    /// @throws IOException when it is damaged or something else; the message says what
+    public static SnapshotFile open(Path path) throws IOException {
+        return open(path, SortSpace.beside(path), Progress.IGNORED);
+    }
+
+    /// Like [#open(Path)].
+    ///
+    /// @param progress is told of this and of each later pass through the file
+    public static SnapshotFile open(Path path, SortSpace space, Progress progress)
+            throws IOException {
+        return open(path, space, progress, Checksum.REQUIRED);
+    }
+
+    /// Whether a file must end with a checksum. One that is there is always verified.
+    public enum Checksum {
+        REQUIRED,
+        /// For `member/snap/db` of etcd, which has none. Damage may go unnoticed.
+        OPTIONAL
+    }
+
+    /// Like [#open(Path, SortSpace, Progress)], possibly for a file without a checksum.
+    public static SnapshotFile open(Path path, SortSpace space, Progress progress, Checksum policy)
+            throws IOException {
+        var size = Files.size(path);
+        var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(path, size, progress) : "";
+        var database = BoltReader.open(path);
+        try {
+            if (checksum.isEmpty()) {
+                checkWithoutChecksum(size, policy);
+            }
+            return new SnapshotFile(database, checksum, size, space, progress);
+        } catch (IOException | RuntimeException failure) {
+            database.close();
+            throw failure;
+        }
+    }
+
+    private static void checkWithoutChecksum(long size, Checksum policy) throws IOException {
+        if (size % SMALLEST_UNIT != 0) {
+            throw damaged("it was truncated, or bytes were appended");
+        }
+        if (policy == Checksum.REQUIRED) {
+            throw new IOException(
+                    "it has no checksum, so it may be truncated. If it is a copy of etcd's"
+                            + " member/snap/db, use --skip-hash-check");
+        }
+    }
+
+    private static String verified(Path path, long size, Progress progress) throws IOException {
+        var digest = Sha256.digest();
+        try (var in = Files.newInputStream(path)) {
+            var buffer = new byte[1 << 20];
+            for (var left = size - Sha256.BYTES; left > 0; ) {
+                var count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
+                if (count < 0) {
+                    throw new IOException("it became shorter while it was read");
+                }
+                digest.update(buffer, 0, count);
+                left -= count;
+                progress.report("checking", 1 - (double) left / size);
+            }
+            var found = digest.digest();
+            if (!Arrays.equals(found, in.readNBytes(Sha256.BYTES))) {
+                throw new IOException("it is damaged: its SHA-256 is another one");
+            }
+            return HexFormat.of().formatHex(found);
+        }
+    }
+
+    /// The SHA-256 in hexadecimal digits; empty for a copied database, which has none.
+    public String checksum() {
+        return checksum;
+    }
+
+    /// The id of the cluster of Balsa that it is from; 0 if it is from etcd.
+    public long cluster() {
+        var id = meta.get(SnapshotWriter.CLUSTER);
+        return id == null || id.length != Long.BYTES ? 0 : ByteBuffer.wrap(id).getLong();
+    }
+
+    /// The size of the file.
+    public long bytes() {
+        return bytes;
+    }
+
+    /// How many keys there are at the latest revision.
+    public long keyCount() throws IOException {
+        var count = new long[1];
+        latest(revision, KeyValue::withoutValue, _ -> count[0]++);
+        return count[0];
+    }
+
+    @Override
+    public long revision() {
+        return revision;
+    }
+
+    @Override
+    public long compactedRevision() {
+        return compactedRevision;
+    }
+
+    @Override
+    public List<Lease> leases() throws IOException {
+        var leases = new ArrayList<Lease>();
+        database.forEach(SnapshotWriter.LEASES, (_, value) -> leases.add(lease(value)));
+        if (leases.stream().map(Lease::id).distinct().count() != leases.size()) {
+            throw damaged("two leases have the same ID");
+        }
+        return leases;
+    }
+
+    @Override
+    public AuthState auth() throws IOException {
+        return UserRows.read(database);
+    }
+
+    /// A lease begins anew, because nobody could renew it in the meantime.
+    private static Lease lease(byte[] value) throws IOException {
+        var in = CodedInputStream.newInstance(value);
+        var id = 0L;
+        var seconds = 0L;
+        for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            switch (tag >>> 3) {
+                case 1 -> id = in.readInt64();
+                case 2 -> seconds = in.readInt64();
+                default -> in.skipField(tag);
+            }
+        }
+        if (id == 0) {
+            throw damaged("a lease has no ID");
+        }
+        checkRange("the TTL of a lease", seconds, 0, TTL_SECONDS_MAX);
+        var ttlMillis = SECONDS.toMillis(Math.max(1, seconds));
+        return new Lease(id, ttlMillis, ttlMillis, 1);
+    }
+
+    /// The latest one of each key, because etcd may have been stopped while it deleted older ones.
+    @Override
+    public void pairs(Consumer<KeyValue> taker) throws IOException {
+        pairsAt(compactedRevision, taker);
+    }
+
+    /// In the order of their keys.
+    @Override
+    public void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
+        latest(revision, pair -> pair, taker);
+    }
+
+    /// Passes the latest change of each key up to a revision to `taker`, unless it is a deletion.
+    ///
+    /// @param needed the part of a pair that `taker` needs
+    private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> taker)
+            throws IOException {
+        SortedPairs.Source changes =
+                sorting ->
+                        rows(
+                                "sorting",
+                                (row, value) -> {
+                                    if (row.revision() <= last) {
+                                        sorting.accept(needed.apply(pair(row, value)));
+                                    }
+                                });
+        try (var sorted = SortedPairs.of(changes, Comparator.comparing(KeyValue::key), space)) {
+            var previous = new KeyValue[] {KeyValue.deleted(Bytes.EMPTY, 0)};
+            var done = new long[1];
+            sorted.forEach(pair -> {
+                if (previous[0].version() != 0 && !previous[0].key().equals(pair.key())) {
+                    taker.accept(previous[0]);
+                }
+                previous[0] = pair;
+                done[0]++;
+                progress.report("reading the keys of", (double) done[0] / sorted.size());
+            });
+            if (previous[0].version() != 0) {
+                taker.accept(previous[0]);
+            }
+        }
+    }
+
+    @Override
+    public void changes(Consumer<KeyValue> taker) throws IOException {
+        rows(
+                "reading the history of",
+                (row, value) -> {
+                    if (row.revision() > compactedRevision) {
+                        taker.accept(pair(row, value));
+                    }
+                });
+    }
+
+    @FunctionalInterface
+    private interface RowTaker {
+        void take(RowKey key, byte[] value) throws IOException;
+    }
+
+    private void rows(String step, RowTaker taker) throws IOException {
+        database.forEach(
+                SnapshotWriter.CHANGES,
+                (key, value) -> {
+                    taker.take(rowKey(key), value);
+                    progress.report(step, database.partRead());
+                });
+    }
+
+    private static RowKey rowKey(byte[] key) throws IOException {
+        RowKey row;
+        try {
+            row = RowKey.of(key);
+        } catch (IllegalArgumentException wrong) {
+            throw new IOException("it is damaged: " + wrong.getMessage(), wrong);
+        }
+        checkRange("a revision", row.revision(), 0, REVISION_MAX);
+        checkRange("a sub revision", row.place(), 0, Integer.MAX_VALUE);
+        return row;
+    }
+
+    /// `etcdutl snapshot restore --bump-revision` leaves an empty row, which changes no key.
+    private static KeyValue pair(RowKey row, byte[] value) throws IOException {
+        var pair = io.balsa.wire.etcd.KeyValue.parseFrom(value);
+        var key = ByteStrings.bytes(pair.getKey());
+        if (row.isDelete() || value.length == 0) {
+            return KeyValue.deleted(key, row.revision());
+        }
+        checkRange("a create revision", pair.getCreateRevision(), 1, row.revision());
+        checkRange("the version of a key", pair.getVersion(), 1, REVISION_MAX);
+        return new KeyValue(
+                key,
+                ByteStrings.bytes(pair.getValue()),
+                pair.getCreateRevision(),
+                row.revision(),
+                pair.getVersion(),
+                pair.getLease(),
+                (int) row.place());
+    }
+
+    static void checkRange(String what, long value, long min, long max) throws IOException {
+        if (value < min || value > max) {
+            throw damaged("%s is %d, not between %d and %d".formatted(what, value, min, max));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        database.close();
+    }
+}

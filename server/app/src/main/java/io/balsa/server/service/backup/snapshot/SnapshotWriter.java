@@ -1,0 +1,140 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.protobuf.CodedOutputStream;
+
+import io.balsa.kv.store.Lease;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.raft.core.EntryId;
+import io.balsa.server.Sha256;
+import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
+import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/// Writes the content of a store as etcd's `etcdctl snapshot save` does: the database of a member,
+/// then its SHA-256.
+///
+/// Members and settings of the cluster are left out. Whoever restores it names new members.
+public final class SnapshotWriter implements Closeable {
+    /// The bucket with a row for each change.
+    static final String CHANGES = "key";
+
+    static final String LEASES = "lease";
+    static final String META = "meta";
+
+    /// Under this key of [#META] is the first revision that can be read.
+    static final String COMPACTED = "finishedCompactRev";
+
+    /// Under this key of [#META] is the revision of the latest compaction that has begun.
+    static final String COMPACTION_SCHEDULED = "scheduledCompactRev";
+
+    /// Under this key of [#META] is the id of the cluster. Only Balsa has it.
+    static final String CLUSTER = "balsaCluster";
+
+    /// Etcd expects these as well.
+    private static final List<String> EMPTY =
+            List.of("alarm", "cluster", "members", "members_removed");
+
+    private final ChangeRows rows;
+    private final BoltWriter database;
+
+    /// Sorts the pairs and counts the pages, which takes long for a large store.
+    ///
+    /// @param cluster the id of the cluster
+    /// @param last the last entry of the log that `content` includes
+    public SnapshotWriter(StoreContent content, long cluster, EntryId last, SortSpace space)
+            throws IOException {
+        this.rows = ChangeRows.of(content, space);
+        try {
+            this.database = database(content, rows, cluster, last);
+        } catch (IOException | RuntimeException failure) {
+            rows.close();
+            throw failure;
+        }
+    }
+
+    private static BoltWriter database(
+            StoreContent content, ChangeRows rows, long cluster, EntryId last) throws IOException {
+        var buckets = new TreeMap<String, Bucket>();
+        EMPTY.forEach(name -> buckets.put(name, _ -> {}));
+        buckets.put(CHANGES, rows::forEach);
+        var users = new UserRows(content.auth());
+        buckets.put(UserRows.SETTINGS, users::settings);
+        buckets.put(UserRows.USERS, users::users);
+        buckets.put(UserRows.ROLES, users::roles);
+        buckets.put(LEASES, taker -> leases(content.leases(), taker));
+        buckets.put(
+                META,
+                taker -> {
+                    taker.take(bytes(CLUSTER), number(cluster));
+                    meta(content.compactedRevision(), last, taker);
+                });
+        return new BoltWriter(buckets);
+    }
+
+    /// The size of the snapshot.
+    public long bytes() {
+        return database.bytes() + Sha256.BYTES;
+    }
+
+    public void writeTo(OutputStream out) throws IOException {
+        var digest = Sha256.digest();
+        database.writeTo(new DigestOutputStream(out, digest));
+        out.write(digest.digest());
+    }
+
+    private static void meta(long compacted, EntryId last, Taker taker) throws IOException {
+        taker.take(bytes("consistent_index"), number(last.index()));
+        if (compacted > 0) {
+            var revision = new RowKey(compacted, 0, false).encoded();
+            taker.take(bytes(COMPACTED), revision);
+            taker.take(bytes(COMPACTION_SCHEDULED), revision);
+        }
+        taker.take(bytes("term"), number(last.term()));
+    }
+
+    private static void leases(List<Lease> leases, Taker taker) throws IOException {
+        var inOrder = new ArrayList<>(leases);
+        inOrder.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
+        for (var lease : inOrder) {
+            taker.take(number(lease.id()), encoded(lease));
+        }
+    }
+
+    /// Etcd's leases count in seconds.
+    private static byte[] encoded(Lease lease) throws IOException {
+        var seconds = (lease.ttlMillis() + SECONDS.toMillis(1) - 1) / SECONDS.toMillis(1);
+        var bytes =
+                new byte
+                        [CodedOutputStream.computeInt64Size(1, lease.id())
+                                + CodedOutputStream.computeInt64Size(2, seconds)];
+        var out = CodedOutputStream.newInstance(bytes);
+        out.writeInt64(1, lease.id());
+        out.writeInt64(2, seconds);
+        out.flush();
+        return bytes;
+    }
+
+    private static byte[] number(long value) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    }
+
+    static byte[] bytes(String text) {
+        return text.getBytes(US_ASCII);
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}

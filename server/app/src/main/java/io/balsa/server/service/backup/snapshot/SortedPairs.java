@@ -1,0 +1,289 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.raft.log.DiskFullException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/// Sorts more pairs than fit into the heap: an external merge sort. Pairs that the order does not
+/// tell apart stay in the order in which they were added.
+///
+/// Whenever its part of the heap is full, it appends a sorted run to a temporary file. The system
+/// deletes that file when it is closed, so not even a crash leaves it behind.
+final class SortedPairs implements Closeable {
+    private static final int BUFFER_BYTES_MIN = 1 << 10;
+    private static final int BUFFER_BYTES_MAX = 1 << 16;
+
+    private final Comparator<KeyValue> order;
+    private final SortSpace space;
+    private final List<KeyValue> inHeap = new ArrayList<>();
+    private final List<Run> runs = new ArrayList<>();
+    private @Nullable FileChannel file;
+    private long heapBytes;
+    private long size;
+
+    /// Sorted pairs, from one position of the file up to another.
+    private record Run(long start, long end, int pairs, long checksum) {}
+
+    /// Pairs in any order.
+    @FunctionalInterface
+    interface Source {
+        void forEach(Consumer<KeyValue> taker) throws IOException;
+    }
+
+    private SortedPairs(Comparator<KeyValue> order, SortSpace space) {
+        this.order = order;
+        this.space = space;
+    }
+
+    /// @param order must not look at values
+    /// @throws IOException also when the disk has too little room
+    static SortedPairs of(Source source, Comparator<KeyValue> order, SortSpace space)
+            throws IOException {
+        var sorted = new SortedPairs(order, space);
+        try {
+            sorted.addAll(source);
+            return sorted;
+        } catch (IOException | RuntimeException failure) {
+            sorted.close();
+            throw failure;
+        }
+    }
+
+    private void addAll(Source source) throws IOException {
+        try {
+            source.forEach(this::add);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+        if (runs.isEmpty()) {
+            inHeap.sort(order);
+        } else if (!inHeap.isEmpty()) {
+            writeRun();
+        }
+    }
+
+    private void add(KeyValue pair) {
+        inHeap.add(pair);
+        size++;
+        heapBytes += pair.heapBytes();
+        if (heapBytes > space.heapBytesMax()) {
+            try {
+                writeRun();
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+
+    private void writeRun() throws IOException {
+        var channel = fileWithRoom();
+        var start = channel.position();
+        var checked = new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32C());
+        var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES_MAX));
+        inHeap.sort(order);
+        for (var pair : inHeap) {
+            out.writeInt(pair.key().size());
+            out.write(pair.key().array());
+            out.writeLong(pair.createRevision());
+            out.writeLong(pair.modRevision());
+            out.writeLong(pair.version());
+            out.writeLong(pair.lease());
+            out.writeInt(pair.place());
+            out.writeInt(pair.value().size());
+            out.write(pair.value().array());
+        }
+        out.flush();
+        runs.add(
+                new Run(
+                        start,
+                        channel.position(),
+                        inHeap.size(),
+                        checked.getChecksum().getValue()));
+        inHeap.clear();
+        heapBytes = 0;
+    }
+
+    private FileChannel fileWithRoom() throws IOException {
+        var folder = space.folder();
+        if (Files.getFileStore(folder).getUsableSpace() - heapBytes < space.freeBytesMin()) {
+            throw new DiskFullException(
+                    "no room to sort the pairs in %s: that takes their size, and %,d MiB stay free"
+                            .formatted(folder, space.freeBytesMin() >> 20));
+        }
+        if (file == null) {
+            file =
+                    FileChannel.open(
+                            Files.createTempFile(folder, "sorting-", ".tmp"),
+                            READ,
+                            WRITE,
+                            DELETE_ON_CLOSE);
+        }
+        return file;
+    }
+
+    /// How many pairs there are.
+    long size() {
+        return size;
+    }
+
+    /// Passes all pairs to `taker`, in order. Can be called again.
+    void forEach(Consumer<KeyValue> taker) throws IOException {
+        var channel = file;
+        if (channel == null) {
+            inHeap.forEach(taker);
+            return;
+        }
+        var bufferBytes =
+                Math.clamp(space.heapBytesMax() / runs.size(), BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
+        var readers = new PriorityQueue<RunReader>(this::compare);
+        for (var run : runs) {
+            readers.add(new RunReader(channel, run, bufferBytes));
+        }
+        while (!readers.isEmpty()) {
+            var first = readers.remove();
+            taker.accept(first.take());
+            if (first.pairsLeft > 0) {
+                readers.add(first);
+            }
+        }
+    }
+
+    private int compare(RunReader one, RunReader other) {
+        var byOrder = order.compare(one.next, other.next);
+        return byOrder != 0 ? byOrder : Long.compare(one.run.start, other.run.start);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+
+    private static IOException damaged() {
+        return new IOException("a temporary file does not read back: check the disk");
+    }
+
+    /// Reads the pairs of a run.
+    private static final class RunReader {
+        private final Run run;
+        private final DataInputStream in;
+        private int pairsLeft;
+
+        /// Without its value, because a large one from each run would fill the heap.
+        private KeyValue next;
+
+        RunReader(FileChannel file, Run run, int bufferBytes) throws IOException {
+            this.run = run;
+            this.in =
+                    new DataInputStream(
+                            new BufferedInputStream(new RunInput(file, run), bufferBytes));
+            this.pairsLeft = run.pairs;
+            this.next = readUpToValue();
+        }
+
+        KeyValue take() throws IOException {
+            var pair =
+                    new KeyValue(
+                            next.key(),
+                            readBytes(),
+                            next.createRevision(),
+                            next.modRevision(),
+                            next.version(),
+                            next.lease(),
+                            next.place());
+            pairsLeft--;
+            if (pairsLeft > 0) {
+                next = readUpToValue();
+            } else if (in.read() >= 0) {
+                throw damaged();
+            }
+            return pair;
+        }
+
+        private KeyValue readUpToValue() throws IOException {
+            return new KeyValue(
+                    readBytes(),
+                    Bytes.EMPTY,
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readInt());
+        }
+
+        private Bytes readBytes() throws IOException {
+            var count = in.readInt();
+            if (count < 0 || count > run.end - run.start) {
+                throw damaged();
+            }
+            var bytes = new byte[count];
+            in.readFully(bytes);
+            return Bytes.owning(bytes);
+        }
+    }
+
+    /// The bytes of a run. They are checked, or a backup would put its own checksum on damage.
+    private static final class RunInput extends InputStream {
+        private final FileChannel file;
+        private final Run run;
+        private final CRC32C checksum = new CRC32C();
+        private long position;
+
+        RunInput(FileChannel file, Run run) {
+            this.file = file;
+            this.run = run;
+            this.position = run.start;
+        }
+
+        @Override
+        public int read() throws IOException {
+            var one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            if (position == run.end) {
+                return -1;
+            }
+            var wanted = (int) Math.min(length, run.end - position);
+            var count = file.read(ByteBuffer.wrap(target, offset, wanted), position);
+            if (count < 0) {
+                throw damaged();
+            }
+            checksum.update(target, offset, count);
+            position += count;
+            if (position == run.end && checksum.getValue() != run.checksum) {
+                throw damaged();
+            }
+            return count;
+        }
+    }
+}

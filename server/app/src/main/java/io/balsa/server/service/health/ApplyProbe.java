@@ -1,0 +1,54 @@
+package io.balsa.server.service.health;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Checks that the apply thread is not stuck, with a local read. Callers that come during a check
+/// share it. Thread-safe.
+public final class ApplyProbe {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final Supplier<CompletableFuture<?>> localRead;
+    private final Duration timeout;
+
+    // Guarded by this.
+    private CompletableFuture<Optional<String>> latest = completedFuture(Optional.empty());
+
+    public ApplyProbe(ReplicatedStore store) {
+        this(() -> store.ask(KvStore::revision, Consistency.LOCAL), TIMEOUT);
+    }
+
+    ApplyProbe(Supplier<CompletableFuture<?>> localRead, Duration timeout) {
+        this.localRead = localRead;
+        this.timeout = timeout;
+    }
+
+    /// What is wrong, or nothing. Completes within three seconds, never exceptionally.
+    public synchronized CompletableFuture<Optional<String>> problem() {
+        if (latest.isDone()) {
+            var stuck =
+                    "the apply thread has not served a read for %d ms"
+                            .formatted(timeout.toMillis());
+            latest =
+                    localRead
+                            .get()
+                            .handle((_, failure) ->
+                                    Optional.ofNullable(failure)
+                                            .map(cause ->
+                                                    String.valueOf(
+                                                            FailureCauses.of(cause).getMessage())))
+                            .completeOnTimeout(Optional.of(stuck), timeout.toNanos(), NANOSECONDS);
+        }
+        return latest.copy();
+    }
+}

@@ -1,0 +1,111 @@
+package io.balsa.server.service.health;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.grpc.BindableService;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.protobuf.services.HealthStatusManager;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// Checks whether this member can serve a linearizable read now, by serving one.
+///
+/// Callers that come during a check share it. `grpc.health.v1` has regular checks of its own.
+public final class Readiness {
+    private static final long LOOK_MILLIS = 250;
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final HealthStatusManager health = new HealthStatusManager();
+    private final ReplicatedStore store;
+
+    private volatile boolean isReady;
+
+    // Protected by the lock of this object.
+    private @Nullable CompletableFuture<Report> underWay;
+
+    public Readiness(ReplicatedStore store) {
+        this.store = store;
+        tell(false);
+    }
+
+    /// The result of a check.
+    ///
+    /// @param error why it is not ready; null if it is
+    /// @param checkedAtMillis when the check ended, in milliseconds since 1970
+    public record Report(
+            boolean isReady, long latencyNanos, @Nullable String error, long checkedAtMillis) {}
+
+    public BindableService service() {
+        return health.getHealthService();
+    }
+
+    /// Starts the regular checks for `grpc.health.v1`.
+    public void follow(ScheduledExecutorService clock) {
+        var _ = clock.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, MILLISECONDS);
+    }
+
+    /// Without a known leader, the member is not ready, and no read is needed to know that.
+    private void look() {
+        if (store.state().leader() == null) {
+            tell(false);
+        } else {
+            var _ = probe().thenAccept(report -> tell(report.isReady));
+        }
+    }
+
+    /// The result of the latest regular check.
+    public boolean isReady() {
+        return isReady;
+    }
+
+    private void tell(boolean isReady) {
+        this.isReady = isReady;
+        health.setStatus(
+                HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
+                isReady ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+    }
+
+    /// Checks now. Completes within little more than a second, never exceptionally.
+    public CompletableFuture<Report> probe() {
+        var report = new CompletableFuture<Report>();
+        synchronized (this) {
+            if (underWay != null) {
+                return underWay.copy();
+            }
+            underWay = report;
+        }
+        var since = System.nanoTime();
+        var _ =
+                store.confirm(PATIENCE)
+                        .whenComplete((_, failure) -> {
+                            synchronized (this) {
+                                underWay = null;
+                            }
+                            report.complete(report(since, failure));
+                        });
+        return report.copy();
+    }
+
+    private static Report report(long since, @Nullable Throwable failure) {
+        var latency = System.nanoTime() - since;
+        return new Report(failure == null, latency, reason(failure), System.currentTimeMillis());
+    }
+
+    private static @Nullable String reason(@Nullable Throwable failure) {
+        if (failure == null) {
+            return null;
+        }
+        return String.valueOf(FailureCauses.of(failure).getMessage());
+    }
+
+    /// The member is about to shut down.
+    public void end() {
+        health.enterTerminalState();
+    }
+}

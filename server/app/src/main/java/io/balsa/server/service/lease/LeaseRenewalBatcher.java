@@ -1,0 +1,149 @@
+package io.balsa.server.service.lease;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.kv.store.Command.RenewLeases;
+import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.StoreAnswer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
+
+/// Renews leases: all that clients request within some milliseconds with one read and one entry of
+/// the log.
+///
+/// So a renewal is as durable as a write, and every member knows of it. The entry names no
+/// principals. The linearizable read before it checks their permissions, and keeps leases that do
+/// not exist out of the log.
+final class LeaseRenewalBatcher {
+    /// A renewal is not urgent, and an entry costs more than a lease in it.
+    private static final long GATHER_MILLIS = 10;
+
+    private static final int BATCH_LEASES = 5_000;
+
+    private final ReplicatedStore store;
+    private final ScheduledExecutorService tasks;
+
+    // Guarded by this.
+    private List<Renewal> gathered = new ArrayList<>();
+    private int gatheredLeases;
+
+    private record Renewal(
+            Principal principal, List<Long> ids, CompletableFuture<StoreAnswer> result) {}
+
+    /// What the read has found.
+    ///
+    /// @param problems for each renewal of the batch
+    /// @param existing the leases to renew
+    private record Checked(long revision, List<Optional<Problem>> problems, List<Long> existing) {}
+
+    LeaseRenewalBatcher(ReplicatedStore store, ScheduledExecutorService tasks) {
+        this.store = store;
+        this.tasks = tasks;
+    }
+
+    /// Completes with a [LeaseResult] for these leases.
+    CompletableFuture<StoreAnswer> renew(Principal principal, List<Long> ids) {
+        var renewal = new Renewal(principal, ids, new CompletableFuture<>());
+        boolean isFirst;
+        List<Renewal> full;
+        synchronized (this) {
+            isFirst = gathered.isEmpty();
+            gathered.add(renewal);
+            gatheredLeases += ids.size();
+            full = gatheredLeases >= BATCH_LEASES ? take() : List.of();
+        }
+        if (!full.isEmpty()) {
+            send(full);
+        } else if (isFirst) {
+            var _ = tasks.schedule(() -> send(take()), GATHER_MILLIS, MILLISECONDS);
+        }
+        return renewal.result;
+    }
+
+    private synchronized List<Renewal> take() {
+        var taken = gathered;
+        gathered = new ArrayList<>();
+        gatheredLeases = 0;
+        return taken;
+    }
+
+    private void send(List<Renewal> batch) {
+        if (batch.isEmpty()) {
+            return;
+        }
+        var _ =
+                store.ask(replica -> check(replica, batch), Consistency.LINEARIZABLE)
+                        .thenCompose(checked ->
+                                record(checked)
+                                        .thenAcceptAsync(
+                                                answer -> respond(batch, checked, answer), tasks))
+                        .whenComplete((_, failure) -> {
+                            if (failure != null) {
+                                batch.forEach(
+                                        renewal -> renewal.result.completeExceptionally(failure));
+                            }
+                        });
+    }
+
+    private static Checked check(KvStore replica, List<Renewal> batch) {
+        var authorization = replica.authorization();
+        var problems = new ArrayList<Optional<Problem>>(batch.size());
+        var existing = new LinkedHashSet<Long>();
+        for (var renewal : batch) {
+            var problem =
+                    renewal.ids.stream()
+                            .flatMap(id ->
+                                    Stream.ofNullable(
+                                            authorization.checkLeaseChange(renewal.principal, id)))
+                            .findFirst();
+            problems.add(problem);
+            if (problem.isEmpty()) {
+                renewal.ids.stream().filter(id -> replica.lease(id) != null).forEach(existing::add);
+            }
+        }
+        return new Checked(replica.revision(), problems, List.copyOf(existing));
+    }
+
+    private CompletableFuture<StoreAnswer> record(Checked checked) {
+        if (checked.existing.isEmpty()) {
+            var now = new EntryId(store.state().term(), 0);
+            return completedFuture(
+                    new StoreAnswer(now, new LeaseResult(checked.revision, List.of())));
+        }
+        return store.executeAsCluster(new RenewLeases(checked.existing));
+    }
+
+    private static void respond(List<Renewal> batch, Checked checked, StoreAnswer answer) {
+        var renewed = (LeaseResult) answer.result();
+        var ttlMillis = new HashMap<Long, Long>();
+        for (var i = 0; i < checked.existing.size(); i++) {
+            ttlMillis.put(checked.existing.get(i), renewed.ttlMillis().get(i));
+        }
+        for (var i = 0; i < batch.size(); i++) {
+            var renewal = batch.get(i);
+            var problem = checked.problems.get(i);
+            if (problem.isPresent()) {
+                renewal.result.completeExceptionally(RequestFailure.of(problem.get()));
+            } else {
+                var own = renewal.ids.stream().map(id -> ttlMillis.getOrDefault(id, 0L)).toList();
+                renewal.result.complete(
+                        new StoreAnswer(answer.at(), new LeaseResult(renewed.revision(), own)));
+            }
+        }
+    }
+}

@@ -1,0 +1,333 @@
+package io.balsa.server.service.lease;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Command.GrantLease;
+import io.balsa.kv.store.Command.RevokeLease;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.LeaseClock;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.store.StoreAnswer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+
+/// The leases of the group, for clients of this member. Every member accepts every request.
+///
+/// Its methods create the requests for all APIs.
+public final class Leases {
+    /// As in etcd: 285 years.
+    private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
+
+    /// So many keys of a lease are read at a time.
+    private static final int FEW = 1_000;
+
+    /// The leases of a renewal that the audit log names.
+    private static final int LOGGED_MAX = 8;
+
+    /// Whoever knows a lease without keys can revoke it, so the list is for those who may read
+    /// everything.
+    private static final Requirement TO_LIST = Requirement.toRead(KeyRange.ALL);
+
+    /// The pause before the next step of a revocation, if there was no memory for it.
+    private static final long STEP_DELAY_MILLIS = 50;
+
+    /// For a minute.
+    private static final int STEP_TRIES_MAX = 1_200;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final StoreRequests requests;
+    private final ReplicatedStore store;
+    private final Limits limits;
+    private final LeaseClock clock;
+    private final LeaseRenewalBatcher renewals;
+    private final LeaseQuota quota;
+
+    /// The limits for leases.
+    ///
+    /// @param ttlMillisMin shorter leases get this TTL, because they would not survive an election
+    /// @param leasesMax the largest number of leases of the group
+    public record Limits(long ttlMillisMin, int leasesMax) {
+        /// Enough for an election and a renewal, as in etcd.
+        public static Limits of(long electionNanos, int leasesMax) {
+            return new Limits(NANOSECONDS.toMillis(electionNanos * 3 / 2), leasesMax);
+        }
+    }
+
+    /// A lease as it is now.
+    ///
+    /// @param remainingMillis until it ends, if it is not renewed
+    /// @param keys empty unless they were requested
+    public record Status(long ttlMillis, long remainingMillis, List<Bytes> keys) {
+        private static final int SMALL_KEYS_MAX = 16;
+        private static final int SMALL_KEY_BYTES_MAX = 4 << 10;
+
+        /// Is it encoded within microseconds?
+        public boolean isSmall() {
+            return keys.size() <= SMALL_KEYS_MAX
+                    && keys.stream().allMatch(key -> key.size() <= SMALL_KEY_BYTES_MAX);
+        }
+    }
+
+    private Leases(
+            StoreRequests requests,
+            LeaseClock clock,
+            Limits limits,
+            ScheduledExecutorService tasks) {
+        this.requests = requests;
+        this.store = requests.store();
+        this.limits = limits;
+        this.clock = clock;
+        this.renewals = new LeaseRenewalBatcher(store, tasks);
+        this.quota = new LeaseQuota(limits.leasesMax(), clock::knows, System::nanoTime);
+    }
+
+    /// Serves leases, and has those revoked that have expired.
+    ///
+    /// @param tasks runs short tasks until the member stops
+    public static Leases start(
+            StoreRequests requests,
+            LeaseClock clock,
+            Limits limits,
+            ScheduledExecutorService tasks) {
+        LeaseExpiryTask.start(requests.store(), clock, tasks);
+        return new Leases(requests, clock, limits, tasks);
+    }
+
+    /// The shortest TTL, in milliseconds.
+    public long ttlMillisMin() {
+        return limits.ttlMillisMin();
+    }
+
+    /// Creates a lease. The result is the granted TTL, as a [LeaseResult].
+    ///
+    /// @param id not 0; see [#newId]
+    public Request<StoreAnswer> grant(long id, long ttlMillis) {
+        if (ttlMillis > TTL_MILLIS_MAX) {
+            return Request.invalid(RequestFailure.of(Problem.LEASE_TTL_TOO_LARGE));
+        }
+        var grant =
+                requests.command(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
+        return grant.costing(Work.WRITE, 1)
+                .doing(call -> {
+                    if (clock.size() >= limits.leasesMax()) {
+                        throw RequestFailure.refused(
+                                FailureCategory.OVERLOADED,
+                                "too many leases: limits.leases_max is " + limits.leasesMax());
+                    }
+                    var users = store.auth();
+                    if (users.isEnabled()
+                            && call.principal() instanceof Principal.User(var name, _)
+                            && !users.isRoot(name)) {
+                        quota.check(name);
+                        return grant.action()
+                                .execute(call)
+                                .whenComplete((_, _) -> quota.onGranted(name, id));
+                    }
+                    return grant.action().execute(call);
+                });
+    }
+
+    /// An id for a new lease. It is positive, and nobody can guess it: whoever knows a lease
+    /// without keys can revoke it.
+    public static long newId() {
+        return RANDOM.nextLong(1, Long.MAX_VALUE);
+    }
+
+    /// Deletes a lease with its keys.
+    public Request<StoreAnswer> revoke(long id) {
+        if (id == 0) {
+            return Request.invalid(RequestFailure.of(Problem.LEASE_NOT_FOUND));
+        }
+        return requests.command(new RevokeLease(id))
+                .costing(Work.WRITE, 1)
+                .doing(call ->
+                        store.execute(call, new RevokeLease(id))
+                                .thenCompose(answer -> finish(call, id, answer)));
+    }
+
+    /// A lease with very many keys ends in several steps. The leader takes them as well, so the
+    /// lease may be gone before the next one.
+    private CompletableFuture<StoreAnswer> finish(Caller caller, long id, StoreAnswer last) {
+        if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
+            return completedFuture(last);
+        }
+        return nextStep(caller, id, STEP_TRIES_MAX)
+                .thenCompose(next -> finish(caller, id, next))
+                .exceptionallyCompose(failure ->
+                        RequestFailure.problem(failure) == Problem.LEASE_NOT_FOUND
+                                ? store.ask(KvStore::revision, Consistency.LOCAL)
+                                        .thenApply(revision ->
+                                                new StoreAnswer(
+                                                        last.at(),
+                                                        new LeaseResult(revision, List.of(0L))))
+                                : failedFuture(RequestFailure.afterWrite(failure)));
+    }
+
+    /// The lease has ended already, so its client is told to try again only after a long time.
+    private CompletableFuture<StoreAnswer> nextStep(Caller caller, long id, int tries) {
+        return store.execute(caller, new RevokeLease(id))
+                .exceptionallyComposeAsync(
+                        failure ->
+                                FailureCauses.of(failure) instanceof RequestFailure known
+                                                && known.category() == FailureCategory.OVERLOADED
+                                                && tries > 1
+                                        ? nextStep(caller, id, tries - 1)
+                                        : failedFuture(failure),
+                        CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
+    }
+
+    /// Gives leases their full TTL again. The result is a [LeaseResult] with the TTL of each, or 0
+    /// for one that does not exist.
+    public Request<StoreAnswer> renew(List<Long> ids) {
+        return Request.of(call -> renewals.renew(call.principal(), ids))
+                .costing(Work.RENEWAL, Math.max(1, ids.size()))
+                .loggedAs(
+                        AuditEvent.read(
+                                "renew leases",
+                                ids.stream().limit(LOGGED_MAX).map(Long::toHexString).toList()));
+    }
+
+    /// What is known of something at some revision.
+    ///
+    /// @param value null if there is no such thing
+    public record Found<T extends @Nullable Object>(long term, long revision, T value) {}
+
+    /// A lease, or null if there is none.
+    public Request<Found<@Nullable Status>> status(long id, boolean withKeys) {
+        if (!withKeys) {
+            return Request.of(
+                    call -> find(call, Requirement.USER, replica -> status(replica, id, 0)));
+        }
+        return Request.<Found<@Nullable Status>>of(call ->
+                        find(call, toListKeys(id), replica -> status(replica, id, FEW))
+                                .thenCompose(found -> withAllKeys(call, id, found)))
+                .costing(Work.RANGE, 1);
+    }
+
+    private static Requirement toListKeys(long lease) {
+        return (authorization, principal) -> authorization.checkLeaseKeys(principal, lease);
+    }
+
+    private @Nullable Status status(KvStore replica, long id, int keysMax) {
+        var lease = replica.lease(id);
+        return lease == null || lease.hasEnded()
+                ? null
+                : new Status(
+                        lease.ttlMillis(),
+                        clock.remainingMillis(id).orElse(0),
+                        keysMax > 0 ? replica.leaseKeys(id, Bytes.EMPTY, keysMax) : List.of());
+    }
+
+    private CompletableFuture<Found<@Nullable Status>> withAllKeys(
+            Caller caller, long id, Found<@Nullable Status> found) {
+        var first = found.value();
+        if (first == null || first.keys().size() < FEW) {
+            return completedFuture(found);
+        }
+        Callable<Found<@Nullable Status>> whole =
+                () ->
+                        new Found<@Nullable Status>(
+                                found.term(), found.revision(), readKeys(caller, id, first));
+        return caller.compute(whole);
+    }
+
+    /// Reads a few keys at a time, so that the apply thread is never busy for long.
+    private Status readKeys(Caller caller, long id, Status first) {
+        var keys = new ArrayList<>(first.keys());
+        for (var next = first.keys(); next.size() == FEW; keys.addAll(next)) {
+            var last = keys.getLast();
+            next =
+                    store.query(
+                                    caller,
+                                    toListKeys(id),
+                                    replica -> replica.leaseKeys(id, last, FEW),
+                                    Consistency.LOCAL)
+                            .join();
+        }
+        return new Status(first.ttlMillis(), first.remainingMillis(), keys);
+    }
+
+    /// The ids of all leases, those that expire first at the beginning.
+    public Request<Found<List<Long>>> list() {
+        return Request.of(this::list).requiring(TO_LIST);
+    }
+
+    private CompletableFuture<Found<List<Long>>> list(Caller caller) {
+        return find(caller, TO_LIST, _ -> clock)
+                .thenCompose(found ->
+                        caller.compute(
+                                () -> new Found<>(found.term(), found.revision(), clock.ids())));
+    }
+
+    /// Some leases of the cluster.
+    ///
+    /// @param total how many there are in all
+    public record Some(int total, Map<Long, Status> leases) {}
+
+    /// The first leases of [#list], each with its first keys.
+    public Request<Some> some(int leasesMax, int keysMax) {
+        return list().doing(call ->
+                list(call)
+                        .thenCompose(found -> {
+                            var ids = found.value();
+                            var some = ids.subList(0, Math.min(ids.size(), leasesMax));
+                            return store.query(
+                                    call,
+                                    TO_LIST,
+                                    replica ->
+                                            new Some(ids.size(), statuses(replica, some, keysMax)),
+                                    Consistency.LOCAL);
+                        }));
+    }
+
+    private Map<Long, Status> statuses(KvStore replica, List<Long> ids, int keysMax) {
+        var found = new LinkedHashMap<Long, Status>();
+        for (var id : ids) {
+            var status = status(replica, id, keysMax);
+            if (status != null) {
+                found.put(id, status);
+            }
+        }
+        return found;
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
+            Caller caller, Requirement requirement, Function<KvStore, T> question) {
+        return store.query(
+                caller,
+                requirement,
+                replica ->
+                        new Found<>(
+                                store.state().term(), replica.revision(), question.apply(replica)),
+                Consistency.LINEARIZABLE);
+    }
+}

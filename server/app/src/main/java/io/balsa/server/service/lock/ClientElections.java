@@ -1,0 +1,141 @@
+package io.balsa.server.service.lock;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Compare.Attribute;
+import io.balsa.kv.store.Compare.OfNumber;
+import io.balsa.kv.store.Compare.Relation;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.Operation.DeleteRange;
+import io.balsa.kv.store.Operation.Put;
+import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.RangeQuery.Order;
+import io.balsa.kv.store.RangeQuery.SortBy;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.watch.WatchHub;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Elections among clients of the group. An election is a lock whose holder, the leader, has a
+/// value that all others can read.
+///
+/// Its requests fail with a [RequestFailure] or a [LockFailure].
+public final class ClientElections {
+    private final Locks locks;
+    private final StoreRequests requests;
+
+    public ClientElections(Locks locks) {
+        this.locks = locks;
+        this.requests = locks.requests();
+    }
+
+    /// The leader's key at some revision of the store.
+    ///
+    /// @param term of the leader of the group
+    public record Leader(long term, long revision, KeyValue pair) {}
+
+    /// Waits until the client leads.
+    ///
+    /// @param lease 0 grants one of [LockAttempt#TTL_MILLIS], which nobody renews
+    public Request<LockHolder> campaign(Bytes name, Bytes value, long lease) {
+        return locks.acquire(name, value, lease);
+    }
+
+    /// Changes the value of a leader.
+    ///
+    /// @param key of the [LockHolder]
+    /// @param createRevision of the [LockHolder]
+    public Request<StoreAnswer> proclaim(Bytes key, long createRevision, Bytes value) {
+        return change(key, createRevision, new Put(key, value, null, false))
+                .map(answer -> {
+                    if (answer.result() instanceof TxnResult(_, var succeeded, _) && !succeeded) {
+                        throw LockFailure.notLeader();
+                    }
+                    return answer;
+                });
+    }
+
+    /// Lets another client lead. Does nothing if this one does not lead any more.
+    ///
+    /// @param key of the [LockHolder]
+    /// @param createRevision of the [LockHolder]
+    public Request<StoreAnswer> resign(Bytes key, long createRevision) {
+        return change(key, createRevision, new DeleteRange(KeyRange.of(key), false));
+    }
+
+    private Request<StoreAnswer> change(Bytes key, long createRevision, Operation operation) {
+        var isSame =
+                new OfNumber(
+                        KeyRange.of(key),
+                        Attribute.CREATE_REVISION,
+                        Relation.EQUAL,
+                        createRevision);
+        return requests.write(new Txn(List.of(isSame), List.of(operation), List.of()), null);
+    }
+
+    /// The present leader.
+    public Request<Leader> leader(Bytes name) {
+        return first(Locks.queue(name))
+                .map(answer -> {
+                    var leader = leader(answer);
+                    if (leader == null) {
+                        throw LockFailure.noLeader();
+                    }
+                    return leader;
+                });
+    }
+
+    /// Shows the leader, and then every change of the leader and its value, until the call is
+    /// cancelled.
+    public Request<ElectionObservation> observe(Bytes name, ElectionObservation.Observer observer) {
+        var queue = Locks.queue(name);
+        return Request.of(
+                        call -> {
+                            var observation = new ElectionObservation(this, call, queue, observer);
+                            observation.start();
+                            call.onCancel(observation::close);
+                            return completedFuture(observation);
+                        })
+                .requiring(Requirement.toRead(KeyRange.prefix(queue)))
+                .loggedAs(AuditEvent.read("observe", name));
+    }
+
+    /// Reads the first key of a queue.
+    Request<StoreAnswer> first(Bytes queue) {
+        var query =
+                RangeQuery.of(KeyRange.prefix(queue))
+                        .sorted(SortBy.CREATE_REVISION, Order.ASCENDING)
+                        .limited(1);
+        return requests.read(query, Consistency.LINEARIZABLE);
+    }
+
+    /// The leader according to [#first]; null if there is none.
+    static @Nullable Leader leader(StoreAnswer answer) {
+        var first = ((RangeResult) answer.result()).pairs();
+        return first.isEmpty()
+                ? null
+                : new Leader(answer.term(), answer.result().revision(), first.getFirst());
+    }
+
+    WatchHub watches() {
+        return locks.watches();
+    }
+
+    long term() {
+        return requests.store().state().term();
+    }
+}

@@ -1,0 +1,106 @@
+package io.balsa.server.service.lock;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.watch.EventBatch;
+import io.balsa.server.service.watch.WatchClient;
+import io.balsa.server.service.watch.WatchHub;
+import io.balsa.server.service.watch.WatchOptions;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.server.service.watch.WatchStream;
+import io.balsa.server.service.watch.Watcher;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Tells an [LockAttempt] once when one of some keys was deleted, or may have been.
+final class DeletionWatch implements WatchClient {
+    private final LockAttempt acquisition;
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    private volatile @Nullable WatchStream stream;
+
+    DeletionWatch(LockAttempt acquisition) {
+        this.acquisition = acquisition;
+    }
+
+    /// @param revision the first at which a deletion counts
+    void start(WatchHub hub, Object owner, List<Bytes> keys, long revision) {
+        var opened = hub.open(this, owner, this, _ -> null);
+        stream = opened;
+        for (var key : keys) {
+            opened.create(
+                    new WatchOptions(KeyRange.of(key), revision, Filter.PUTS, false, false, false),
+                    0);
+        }
+        if (isOver.get()) {
+            opened.close();
+        }
+    }
+
+    /// Ends the watch, unless that has already happened.
+    ///
+    /// @return has it ended now?
+    boolean end() {
+        if (!isOver.compareAndSet(false, true)) {
+            return false;
+        }
+        var opened = stream;
+        if (opened != null) {
+            opened.close();
+        }
+        return true;
+    }
+
+    private void tell() {
+        if (end()) {
+            acquisition.onDeletion();
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public void onEvents(Watcher watcher, EventBatch events, long revision) {
+        tell();
+    }
+
+    @Override
+    public void onCancelled(long watchId, String reason, long revision) {
+        tell();
+    }
+
+    @Override
+    public void onCompacted(long watchId, long compactedRevision) {
+        tell();
+    }
+
+    @Override
+    public void onRefused(String reason, long revision) {
+        if (end()) {
+            acquisition.fail(RequestFailure.refused(FailureCategory.OVERLOADED, reason));
+        }
+    }
+
+    @Override
+    public void onStopped() {
+        if (end()) {
+            acquisition.onStopped();
+        }
+    }
+
+    @Override
+    public void onCreated(long watchId, long revision) {}
+
+    @Override
+    public void onProgress(long watchId, long revision) {}
+
+    @Override
+    public void onRequestDone() {}
+}

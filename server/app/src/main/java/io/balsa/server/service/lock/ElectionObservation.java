@@ -1,0 +1,179 @@
+package io.balsa.server.service.lock;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.server.service.lock.ClientElections.Leader;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.watch.EventBatch;
+import io.balsa.server.service.watch.WatchClient;
+import io.balsa.server.service.watch.WatchOptions;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+import io.balsa.server.service.watch.WatchStream;
+import io.balsa.server.service.watch.Watcher;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/// Follows the leaders of an election.
+///
+/// It reads who leads, and watches that key until it is deleted. Then it reads again. So it does
+/// not hear of the other candidates. Without a leader, it watches for the first candidate.
+public final class ElectionObservation implements WatchClient {
+    /// Receives the leaders. All calls come one at a time, and must not block.
+    public interface Observer {
+        /// Can it receive more? It misses nothing while it cannot.
+        boolean isReady();
+
+        /// It must run `listener` whenever it can receive more again.
+        void onReady(Runnable listener);
+
+        void onLeader(Leader leader);
+
+        /// The observation has ended.
+        void onEnd(Throwable reason);
+    }
+
+    private static final long NO_WATCH = 0;
+
+    private final ClientElections elections;
+    private final Call call;
+    private final Bytes queue;
+    private final Observer observer;
+    private volatile @Nullable WatchStream stream;
+    private volatile boolean isOver;
+
+    /// How many watches there were; the last one counts if it is [#watch].
+    private long watches;
+
+    private volatile long watch = NO_WATCH;
+    private volatile boolean hasLeader;
+
+    ElectionObservation(ClientElections elections, Call call, Bytes queue, Observer observer) {
+        this.call = call;
+        this.elections = elections;
+        this.queue = queue;
+        this.observer = observer;
+    }
+
+    void start() {
+        observer.onReady(() -> onStream(WatchStream::resume));
+        stream = elections.watches().open(this, call.owner(), this, call::checkWatch);
+        read();
+    }
+
+    /// Ends the observation without telling the observer.
+    void close() {
+        isOver = true;
+        onStream(WatchStream::close);
+    }
+
+    /// There is no stream if the member has stopped before.
+    private void onStream(Consumer<WatchStream> action) {
+        var opened = stream;
+        if (opened != null) {
+            action.accept(opened);
+        }
+    }
+
+    private void read() {
+        var _ =
+                call.run(
+                                elections
+                                        .first(queue)
+                                        .map(answer -> {
+                                            if (!isOver) {
+                                                onRead(answer);
+                                            }
+                                            return answer;
+                                        }))
+                        .whenComplete((_, failure) -> {
+                            if (failure != null) {
+                                end(FailureCauses.of(failure));
+                            }
+                        });
+    }
+
+    private void onRead(StoreAnswer answer) {
+        var leader = ClientElections.leader(answer);
+        hasLeader = leader != null;
+        if (leader != null) {
+            observer.onLeader(leader);
+        }
+        var keys = leader == null ? KeyRange.prefix(queue) : KeyRange.of(leader.pair().key());
+        var filter = leader == null ? Filter.DELETES : Filter.NOTHING;
+        var from = answer.result().revision() + 1;
+        var options = new WatchOptions(keys, from, filter, false, false, false);
+        var id = ++watches;
+        watch = id;
+        onStream(opened -> opened.create(options, id));
+    }
+
+    @Override
+    public void onEvents(Watcher watcher, EventBatch events, long revision) {
+        for (var event : events.events()) {
+            if (watcher.id() != watch) {
+                return;
+            }
+            var change = event.change();
+            if (hasLeader && !change.isDelete()) {
+                observer.onLeader(new Leader(elections.term(), revision, change.pair()));
+            } else {
+                readAfter(watcher.id());
+            }
+        }
+    }
+
+    private void readAfter(long watchId) {
+        if (watchId == watch) {
+            watch = NO_WATCH;
+            onStream(opened -> opened.cancel(watchId));
+            read();
+        }
+    }
+
+    private void end(Throwable reason) {
+        if (!isOver) {
+            close();
+            observer.onEnd(reason);
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return observer.isReady();
+    }
+
+    @Override
+    public void onCancelled(long watchId, String reason, long revision) {
+        readAfter(watchId);
+    }
+
+    @Override
+    public void onCompacted(long watchId, long compactedRevision) {
+        readAfter(watchId);
+    }
+
+    @Override
+    public void onRefused(String reason, long revision) {
+        end(RequestFailure.refused(FailureCategory.OVERLOADED, reason));
+    }
+
+    @Override
+    public void onStopped() {
+        end(RequestFailure.refused(FailureCategory.STOPPED, "this member stops"));
+    }
+
+    @Override
+    public void onCreated(long watchId, long revision) {}
+
+    @Override
+    public void onProgress(long watchId, long revision) {}
+
+    @Override
+    public void onRequestDone() {}
+}

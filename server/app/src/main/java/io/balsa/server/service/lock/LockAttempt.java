@@ -1,0 +1,277 @@
+package io.balsa.server.service.lock;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Compare;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.kv.store.Operation.Put;
+import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.RangeQuery.Order;
+import io.balsa.kv.store.RangeQuery.Projection;
+import io.balsa.kv.store.RangeQuery.RevisionFilter;
+import io.balsa.kv.store.RangeQuery.SortBy;
+import io.balsa.kv.store.RangeQuery.Span;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.StoreAnswer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// A client that waits for a lock.
+///
+/// It writes a key into the queue of the lock, and looks which key is before it. If there is one,
+/// it waits until that key or its own is deleted, and looks again.
+///
+/// Each request writes the key anew, also if the client had asked before. The key's mod revision
+/// then says which request was the last, and an earlier one that ends late cannot delete the key.
+public final class LockAttempt {
+    /// As in etcd.
+    public static final long TTL_MILLIS = SECONDS.toMillis(60);
+
+    /// Whoever looks for its place reads the keys of all others, each of which has the name in it.
+    private static final int NAME_BYTES_MAX = 1_024;
+
+    /// The approximate memory of a waiting client, in addition to its key and its call.
+    private static final int WAITING_BYTES = 2 << 10;
+
+    private final Locks locks;
+    private final Call call;
+
+    /// For what a cancellation must not drop: a write that has begun, and the deletion of its key.
+    private final Call detached;
+
+    private final CompletableFuture<LockHolder> holder = new CompletableFuture<>();
+
+    // Set before the key is written.
+    private Bytes key = Bytes.EMPTY;
+    private int queueBytes;
+    private long lease;
+    private boolean isOwnLease;
+
+    // Protected by the lock of this object.
+    private boolean hasLeft;
+    private long createRevision;
+
+    /// Of the key as this request wrote it; 0 before that.
+    private long modRevision;
+
+    /// Must the key be deleted if the client leaves? Not if the client asks again for a lock that
+    /// it holds.
+    private boolean isDeletedOnLeave;
+
+    private @Nullable DeletionWatch watch;
+
+    /// @param call of the client, of whose request this keeps only the key while the client waits
+    LockAttempt(Locks locks, Call call) {
+        this.locks = locks;
+        this.call = call;
+        this.detached = call.detached();
+    }
+
+    /// Completes when the client holds the lock.
+    CompletableFuture<LockHolder> holder() {
+        return holder;
+    }
+
+    /// The client does not wait any more, or did not get the answer.
+    void cancel() {
+        holder.completeExceptionally(RequestFailure.cancelled());
+        leave();
+    }
+
+    void begin(Bytes queue, Bytes value, long wantedLease) {
+        if (queue.size() > NAME_BYTES_MAX + 1) {
+            fail(
+                    RequestFailure.refused(
+                            FailureCategory.INVALID,
+                            "a name of a lock or an election may have %d bytes"
+                                    .formatted(NAME_BYTES_MAX)));
+            return;
+        }
+        isOwnLease = wantedLease == 0;
+        lease = isOwnLease ? Leases.newId() : wantedLease;
+        var id = Long.toString(lease, 16).getBytes(US_ASCII);
+        var bytes = new byte[queue.size() + id.length];
+        queue.buffer().get(bytes, 0, queue.size());
+        System.arraycopy(id, 0, bytes, queue.size(), id.length);
+        key = Bytes.owning(bytes);
+        queueBytes = queue.size();
+        if (isOwnLease) {
+            then(call.run(locks.leases().grant(lease, TTL_MILLIS)), _ -> write(value, null));
+        } else {
+            write(value, null);
+        }
+    }
+
+    /// Writes the key.
+    ///
+    /// @param present the key as it is; null if it does not exist
+    private void write(Bytes value, @Nullable KeyValue present) {
+        if (hasLeft()) {
+            return;
+        }
+        var expected = present == null ? 0 : present.modRevision();
+        var txn =
+                new Txn(
+                        List.of(Compare.unchangedSince(key, expected)),
+                        List.of(new Put(key, value, lease, false)),
+                        List.of(RangeQuery.of(KeyRange.of(key))));
+        var request = locks.requests().writeIdempotent(txn);
+        then(
+                call.run(request.doing(_ -> request.action().execute(detached))),
+                answer -> {
+                    var result = (TxnResult) answer.result();
+                    if (result.succeeded()) {
+                        onWritten(present, result.revision());
+                    } else {
+                        var found = ((RangeResult) result.results().getFirst()).pairs();
+                        write(value, found.isEmpty() ? null : found.getFirst());
+                    }
+                });
+    }
+
+    private void onWritten(@Nullable KeyValue before, long revision) {
+        synchronized (this) {
+            createRevision = before == null ? revision : before.createRevision();
+            modRevision = revision;
+            isDeletedOnLeave = before == null;
+            if (hasLeft) {
+                withdraw();
+                return;
+            }
+        }
+        look(Consistency.LOCAL); // This member has applied the write.
+    }
+
+    /// Finds the client's key and the one before it.
+    private void look(Consistency consistency) {
+        var queue = Bytes.owning(Arrays.copyOf(key.array(), queueBytes));
+        var untilOwn = new RevisionFilter(Span.ANY, new Span(0, createRevision));
+        var query =
+                RangeQuery.of(KeyRange.prefix(queue))
+                        .filtered(untilOwn)
+                        .sorted(SortBy.CREATE_REVISION, Order.DESCENDING)
+                        .limited(2)
+                        .projected(Projection.KEYS);
+        then(
+                locks.readInTurn(call, query, consistency),
+                answer -> {
+                    var last = ((RangeResult) answer.result()).pairs();
+                    if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
+                        fail(LockFailure.lostKey());
+                    } else if (last.size() == 1) {
+                        succeed(answer);
+                    } else {
+                        await(last.getLast().key(), answer.result().revision());
+                    }
+                });
+    }
+
+    private void succeed(StoreAnswer answer) {
+        var revision = answer.result().revision();
+        locks.removeWaiting(this);
+        holder.complete(new LockHolder(answer.term(), revision, key, createRevision, lease));
+    }
+
+    private void await(Bytes before, long revision) {
+        var next = new DeletionWatch(this);
+        boolean hasRoom;
+        synchronized (this) {
+            if (hasLeft) {
+                return;
+            }
+            isDeletedOnLeave = true;
+            hasRoom = watch != null || call.memory().stayOpen(WAITING_BYTES + (long) key.size());
+            watch = next;
+            locks.addWaiting(this);
+        }
+        if (hasRoom) {
+            next.start(locks.watches(), call.owner(), List.of(before, key), revision + 1);
+        } else {
+            fail(
+                    RequestFailure.refused(
+                            FailureCategory.OVERLOADED,
+                            "too many clients of this member wait, or have streams: ask another"));
+        }
+    }
+
+    /// The key before this one, or this one, was deleted.
+    void onDeletion() {
+        look(Consistency.LINEARIZABLE);
+    }
+
+    void onNoLeader() {
+        fail(RequestFailure.refused(FailureCategory.NO_LEADER, "this member has lost its leader"));
+    }
+
+    /// The member stops. The client can ask another one, and keeps its place in the queue.
+    void onStopped() {
+        synchronized (this) {
+            isDeletedOnLeave = false;
+        }
+        fail(RequestFailure.refused(FailureCategory.STOPPED, "this member stops"));
+    }
+
+    void fail(Throwable reason) {
+        // A client that was told that it holds the lock keeps it.
+        if (holder.completeExceptionally(reason)) {
+            leave();
+        }
+    }
+
+    private synchronized boolean hasLeft() {
+        return hasLeft;
+    }
+
+    private void leave() {
+        DeletionWatch last;
+        synchronized (this) {
+            if (hasLeft) {
+                return;
+            }
+            hasLeft = true;
+            last = watch;
+            withdraw();
+        }
+        locks.removeWaiting(this);
+        if (last != null) {
+            last.end();
+        }
+    }
+
+    private void withdraw() {
+        if (isOwnLease) {
+            locks.revoke(detached, lease);
+        } else if (modRevision != 0 && isDeletedOnLeave) {
+            locks.withdraw(detached, key, modRevision);
+        }
+    }
+
+    /// Goes on with the answer, or fails.
+    private void then(CompletableFuture<StoreAnswer> question, Consumer<StoreAnswer> next) {
+        var _ =
+                question.whenComplete((answer, failure) -> {
+                    if (failure != null) {
+                        fail(FailureCauses.of(failure));
+
+                    } else {
+                        next.accept(answer);
+                    }
+                });
+    }
+}

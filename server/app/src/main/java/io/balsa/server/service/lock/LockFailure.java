@@ -1,0 +1,25 @@
+package io.balsa.server.service.lock;
+
+/// Why a client does not hold a lock, or does not lead. The messages are etcd's.
+public final class LockFailure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private LockFailure(String message) {
+        super(message, null, false, false);
+    }
+
+    /// The client's key was deleted while it waited, usually because its lease has ended.
+    static LockFailure lostKey() {
+        return new LockFailure("mutex: session is expired");
+    }
+
+    /// The client does not lead, or not any more.
+    static LockFailure notLeader() {
+        return new LockFailure("election: not leader");
+    }
+
+    /// The election has no candidate.
+    static LockFailure noLeader() {
+        return new LockFailure("election: no leader");
+    }
+}

@@ -1,0 +1,24 @@
+package io.balsa.server.service.lock;
+
+import io.balsa.kv.store.Bytes;
+
+import java.util.Arrays;
+
+/// A client that holds a lock, or leads.
+///
+/// @param term of the leader of the group
+/// @param revision of the store when it held the lock
+/// @param key exists for as long as the client holds the lock
+/// @param createRevision of the key. It is the fencing token: it is higher than those of all
+///   earlier holders.
+/// @param lease that the key belongs to
+public record LockHolder(long term, long revision, Bytes key, long createRevision, long lease) {
+    /// The name of the lock or election: the key up to its last slash.
+    public Bytes name() {
+        var end = key.size() - 1;
+        while (key.at(end) != '/') {
+            end--;
+        }
+        return Bytes.owning(Arrays.copyOf(key.array(), end));
+    }
+}

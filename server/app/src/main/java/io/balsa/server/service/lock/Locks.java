@@ -1,0 +1,213 @@
+package io.balsa.server.service.lock;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Compare;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Operation.DeleteRange;
+import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.lease.Leases;
+import io.balsa.server.service.pipeline.AuditEvent;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.watch.WatchHub;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/// The locks of the group, for clients of this member. Every member accepts every request.
+///
+/// The clients of a lock form a queue of keys. Each key consists of the name of the lock, a slash,
+/// and the client's lease, and it ends with that lease. The client whose key was created first
+/// holds the lock. Every other client waits until the key before its own is deleted, so the end of
+/// a key wakes one client. etcd's clients use the same keys.
+///
+/// Its requests fail with a [RequestFailure] or a [LockFailure].
+public final class Locks {
+    /// How long clients wait without a leader. Then they can ask another member.
+    private static final long NO_LEADER_NANOS_MAX = SECONDS.toNanos(10);
+
+    private static final long LOOK_MILLIS = 500;
+
+    /// The time between two attempts to delete the key or the lease of a client that has left.
+    private static final long REPEAT_MILLIS = 1_000;
+
+    /// The memory for these attempts while there is no quorum. Beyond it, keys stay until their
+    /// leases end.
+    private static final int REPEATED_BYTES_MAX = 16 << 20;
+
+    /// The approximate memory of an attempt, without its key.
+    private static final int ATTEMPT_BYTES = 500;
+
+    private final StoreRequests requests;
+    private final ReplicatedStore store;
+    private final WatchHub watches;
+    private final Leases leases;
+    private final ScheduledExecutorService tasks;
+    private final Semaphore repeatedBytes = new Semaphore(REPEATED_BYTES_MAX);
+    private final Set<LockAttempt> waiting = ConcurrentHashMap.newKeySet();
+
+    private Locks(
+            StoreRequests requests,
+            WatchHub watches,
+            Leases leases,
+            ScheduledExecutorService tasks) {
+        this.requests = requests;
+        this.store = requests.store();
+        this.watches = watches;
+        this.leases = leases;
+        this.tasks = tasks;
+    }
+
+    /// Serves locks.
+    ///
+    /// @param tasks runs short tasks until the member stops
+    public static Locks start(
+            StoreRequests requests,
+            WatchHub watches,
+            Leases leases,
+            ScheduledExecutorService tasks) {
+        var locks = new Locks(requests, watches, leases, tasks);
+        var _ = tasks.scheduleWithFixedDelay(locks::look, LOOK_MILLIS, LOOK_MILLIS, MILLISECONDS);
+        return locks;
+    }
+
+    /// Waits for a lock, until the call is cancelled. All requests with the same lease are one
+    /// client, which keeps its place in the queue when it sends another.
+    ///
+    /// @param value what the key of the client contains
+    /// @param lease 0 grants one of [LockAttempt#TTL_MILLIS], which nobody renews
+    public Request<LockHolder> acquire(Bytes name, Bytes value, long lease) {
+        var queue = queue(name);
+        return Request.of(
+                        call -> {
+                            var attempt = new LockAttempt(this, call);
+                            attempt.begin(queue, value, lease);
+                            call.onCancel(attempt::cancel);
+                            return attempt.holder();
+                        })
+                .requiring(Requirement.toRead(KeyRange.prefix(queue)))
+                .loggedAs(AuditEvent.change("lock", name));
+    }
+
+    /// Gives a lock to the next client.
+    ///
+    /// @param key of the [LockHolder]
+    public Request<StoreAnswer> release(Bytes key) {
+        return requests.write(new DeleteRange(KeyRange.of(key), false), null);
+    }
+
+    /// What the keys of a lock begin with.
+    static Bytes queue(Bytes name) {
+        var bytes = new byte[name.size() + 1];
+        name.buffer().get(bytes, 0, name.size());
+        bytes[name.size()] = '/';
+        return Bytes.owning(bytes);
+    }
+
+    /// Deletes the key of a client that does not wait any more, so that others need not wait for
+    /// the end of its lease. Does nothing if the client has asked again.
+    ///
+    /// @param modRevision of the key when the client had asked
+    void withdraw(Call call, Bytes key, long modRevision) {
+        var isUnchanged = List.of(Compare.unchangedSince(key, modRevision));
+        var delete = new DeleteRange(KeyRange.of(key), false);
+        var txn = new Txn(isUnchanged, List.of(delete), List.of());
+        repeat(() -> call.run(requests.writeIdempotent(txn)), key.size());
+    }
+
+    /// Ends the lease of a client that has left, and its key with it.
+    void revoke(Call call, long lease) {
+        repeat(() -> call.run(leases.revoke(lease)), 0);
+    }
+
+    /// Tries until it succeeds, or until another attempt is useless.
+    private void repeat(Supplier<CompletableFuture<StoreAnswer>> attempt, int keyBytes) {
+        var bytes = ATTEMPT_BYTES + keyBytes;
+        var _ =
+                attempt.get()
+                        .whenComplete((_, failure) -> {
+                            if (failure != null
+                                    && isPassing(failure)
+                                    && repeatedBytes.tryAcquire(bytes)) {
+                                Runnable next =
+                                        () -> {
+                                            repeatedBytes.release(bytes);
+                                            repeat(attempt, keyBytes);
+                                        };
+                                var _ = tasks.schedule(next, REPEAT_MILLIS, MILLISECONDS);
+                            }
+                        });
+    }
+
+    /// Reads a queue. While too many others read, the client keeps its place and waits.
+    CompletableFuture<StoreAnswer> readInTurn(
+            Call call, RangeQuery query, Consistency consistency) {
+        return call.run(requests.read(query, consistency))
+                .exceptionallyCompose(failure ->
+                        FailureCauses.of(failure) instanceof RequestFailure known
+                                        && known.category() == FailureCategory.OVERLOADED
+                                ? later(() -> readInTurn(call, query, consistency))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> attempt) {
+        var delayed = CompletableFuture.delayedExecutor(LOOK_MILLIS, MILLISECONDS, tasks);
+        return CompletableFuture.runAsync(() -> {}, delayed).thenCompose(_ -> attempt.get());
+    }
+
+    /// Is it worth another attempt? Not if this member was removed from the group.
+    private boolean isPassing(Throwable failure) {
+        return NotAMember.obstacle(store.state()) == null
+                && FailureCauses.of(failure) instanceof RequestFailure known
+                && switch (known.category()) {
+                    case NO_LEADER, LEADER_CHANGED, LEADER_LOST, OVERLOADED, DISK_FULL, TIMED_OUT ->
+                            true;
+                    default -> false;
+                };
+    }
+
+    private void look() {
+        // During an election no leader is known. That alone is no reason.
+        if (store.state().leaderHeardNanosAgo() > NO_LEADER_NANOS_MAX) {
+            waiting.forEach(LockAttempt::onNoLeader);
+        }
+    }
+
+    void addWaiting(LockAttempt acquisition) {
+        waiting.add(acquisition);
+    }
+
+    void removeWaiting(LockAttempt acquisition) {
+        waiting.remove(acquisition);
+    }
+
+    StoreRequests requests() {
+        return requests;
+    }
+
+    WatchHub watches() {
+        return watches;
+    }
+
+    Leases leases() {
+        return leases;
+    }
+}

@@ -1,0 +1,104 @@
+package io.balsa.server.service.pipeline;
+
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Authorization;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.net.CallClassifier;
+import io.balsa.server.net.CallClassifier.Classification;
+import io.balsa.server.net.CallClassifier.Reserve;
+import io.balsa.server.net.Credentials;
+import io.balsa.server.service.auth.AdminPolicy;
+import io.balsa.server.service.auth.Authenticator;
+import io.balsa.server.service.auth.Identity;
+import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+
+/// Decides who a client is, whose budget it uses, and whether it may make a request. Thread-safe.
+public record AccessControl(
+        ReplicatedStore store, Authenticator authenticator, AdminPolicy adminPolicy)
+        implements CallClassifier {
+
+    /// Whoever has one IPv6 address usually has all that begin with the same 64 bits.
+    private static final int NETWORK_BYTES = 8;
+
+    Identity identify(Credentials credentials) {
+        return authenticator.identify(store.auth(), credentials.token(), credentials.session());
+    }
+
+    /// Do the users that this member has applied say anything about who may call the endpoint?
+    boolean canDecide(Endpoint endpoint) {
+        return store.hasCaughtUp()
+                || (endpoint.access() == Endpoint.Access.BOOTSTRAP
+                        && NotAMember.isBlank(store.state()));
+    }
+
+    /// Why the client may not make a request, by what this member has applied; null if it may.
+    @Nullable RequestFailure refusal(Endpoint endpoint, Identity client, Requirement ofRequest) {
+        var users = store.auth();
+        return switch (endpoint.access()) {
+            case PUBLIC, LOGIN -> null;
+            case USER -> refusal(users, client, Requirement.USER, ofRequest);
+            case ROOT -> refusal(users, client, Requirement.ROOT, ofRequest);
+            case ADMIN, BOOTSTRAP ->
+                    users.isEnabled()
+                            ? refusal(users, client, Requirement.ROOT, ofRequest)
+                            : adminPolicy.refusal(client);
+        };
+    }
+
+    private static @Nullable RequestFailure refusal(
+            AuthState users, Identity client, Requirement ofEndpoint, Requirement ofRequest) {
+        if (!users.isEnabled()) {
+            return null;
+        }
+        if (client.token() == Identity.Token.INVALID) {
+            return RequestFailure.of(Problem.INVALID_AUTH_TOKEN);
+        }
+        var authorization = Authorization.ignoringLeases(users);
+        var problem = ofEndpoint.check(authorization, client.principal());
+        problem = problem != null ? problem : ofRequest.check(authorization, client.principal());
+        return problem == null ? null : RequestFailure.of(problem);
+    }
+
+    /// Whose budgets a client uses: its user's. Without a user, those of its network while
+    /// authentication is disabled, and otherwise those that all unauthenticated clients share.
+    Object owner(Identity client, @Nullable SocketAddress address) {
+        var users = store.auth();
+        if (client.principal() instanceof Principal.User(var name, _)
+                && (!users.isEnabled() || users.users().containsKey(name))) {
+            return name;
+        }
+        return users.isEnabled() ? Principal.ANONYMOUS : network(address);
+    }
+
+    static Object network(@Nullable SocketAddress client) {
+        if (client instanceof InetSocketAddress internet && !internet.isUnresolved()) {
+            var address = internet.getAddress().getAddress();
+            return ByteBuffer.wrap(address, 0, Math.min(address.length, NETWORK_BYTES));
+        }
+        return ByteBuffer.allocate(0);
+    }
+
+    @Override
+    public Classification classify(String endpoint, Credentials credentials) {
+        var owner = owner(identify(credentials), credentials.address());
+        var reserve = Reserve.NONE;
+        if (Endpoints.isProbe(endpoint)) {
+            reserve = Reserve.PROBE;
+        } else if (Endpoints.isRenewal(endpoint)) {
+            reserve = Reserve.RENEWAL;
+        }
+        return owner.equals(Principal.ANONYMOUS)
+                ? new Classification(network(credentials.address()), false, reserve)
+                : new Classification(owner, true, reserve);
+    }
+}

@@ -1,0 +1,142 @@
+package io.balsa.server.service.pipeline;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.service.admission.Pacer;
+import io.balsa.server.service.store.FailureCategory;
+import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.store.RequestFailure;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Logs who requested what, from where, and what became of it. Thread-safe.
+///
+/// These are lines of the logger `audit`: changes and refusals at level `INFO`, reads at `DEBUG`. A
+/// refusal costs its client nothing, so each owner gets only so many lines for them. Otherwise a
+/// flood would push the lines of changes out of the log.
+final class AuditLog {
+    private static final Logger LOG = LoggerFactory.getLogger("audit");
+
+    /// An owner may have 1,000 refusals logged at once, and 50 per second after that.
+    private static final long REFUSAL_NANOS = MILLISECONDS.toNanos(20);
+
+    private static final int REFUSALS_AT_ONCE = 1_000;
+
+    /// A longer description continues in further lines, so that lines that wait take little memory.
+    private static final int LINE_CHARACTERS_MAX = 4_000;
+
+    /// What an owner's descriptions have beyond so many characters is paced to a million per
+    /// second.
+    private static final int FREE_CHARACTERS = 400;
+
+    private static final long CHARACTER_NANOS = 1_000;
+
+    private final Pacer refusals = new Pacer(REFUSALS_AT_ONCE * REFUSAL_NANOS);
+    private final Pacer volume = new Pacer(SECONDS.toNanos(1));
+    private final AtomicLong omitted = new AtomicLong();
+
+    /// @param event null for the name of the call's endpoint
+    /// @param failure null if the request succeeded
+    void record(Call call, @Nullable AuditEvent event, @Nullable Throwable failure) {
+        if (!LOG.isInfoEnabled()) {
+            return;
+        }
+        var audit = call.endpoint().audit();
+        var isChange = event == null ? audit == Endpoint.Audit.CHANGE : event.isChange();
+        if (failure != null) {
+            recordFailure(call, event, FailureCauses.of(failure));
+        } else if (isChange) {
+            log(Level.INFO, call, describe(call, event), "allowed");
+        } else if (audit != Endpoint.Audit.NONE && LOG.isDebugEnabled()) {
+            log(Level.DEBUG, call, describe(call, event), "allowed");
+        }
+    }
+
+    /// For how many nanoseconds a request that has ended keeps its part of the caller's budget. So
+    /// a client with long descriptions is slowed down before the log must drop lines.
+    long pauseNanos(Call call, @Nullable AuditEvent event) {
+        return event != null && LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)
+                ? volume.charge(call.owner(), 0, System.nanoTime())
+                : 0;
+    }
+
+    private void recordFailure(Call call, @Nullable AuditEvent event, Throwable failure) {
+        if (failure instanceof RequestFailure known && known.mayHaveHappened()) {
+            log(
+                    Level.INFO,
+                    call,
+                    describe(call, event),
+                    "may have been applied: " + known.getMessage());
+        } else if (refusals.tryCharge(payer(call, failure), REFUSAL_NANOS, System.nanoTime())) {
+            var count = omitted.getAndSet(0);
+            if (count > 0) {
+                LOG.info("{} refusals were not logged, because their clients had too many", count);
+            }
+            log(Level.INFO, call, AuditEvent.text(describe(call, event)), outcome(failure));
+        } else {
+            omitted.incrementAndGet();
+        }
+    }
+
+    /// Nobody can hide wrong passwords behind other refusals. The hashing limits their rate.
+    private static Object payer(Call call, Throwable failure) {
+        return call.endpoint().access() == Endpoint.Access.LOGIN
+                        && !(failure instanceof RequestFailure)
+                ? List.of(Endpoint.Access.LOGIN, call.networkClaimant().owner())
+                : call.owner();
+    }
+
+    /// Describes a request now, so that the apply thread need not when the request ends.
+    static <T> Request<T> describeAhead(Request<T> request) {
+        var event = request.event();
+        if (event == null || !LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)) {
+            return request;
+        }
+        var description = event.description().get();
+        return request.loggedAs(new AuditEvent(event.isChange(), () -> description));
+    }
+
+    private static String outcome(Throwable failure) {
+        if (failure instanceof RequestFailure known) {
+            if (known.outcome() != RequestFailure.Outcome.REFUSED) {
+                return "failed: " + known.getMessage();
+            }
+            if (known.category() == FailureCategory.INVALID
+                    && RequestFailure.problem(known) == null) {
+                return "refused: invalid request"; // The message may quote a value.
+            }
+        }
+        return "refused: " + AuditEvent.text(String.valueOf(failure.getMessage()));
+    }
+
+    private static String describe(Call call, @Nullable AuditEvent event) {
+        return event == null ? call.endpoint().name() : event.description().get();
+    }
+
+    private void log(Level level, Call call, String what, String outcome) {
+        if (what.length() > FREE_CHARACTERS) {
+            var cost = (what.length() - FREE_CHARACTERS) * CHARACTER_NANOS;
+            var _ = volume.charge(call.owner(), cost, System.nanoTime());
+        }
+        var user = call.principal() instanceof Principal.User(var name, _) ? name : "nobody";
+        var address = call.address();
+        var from =
+                address == null ? "an unknown address" : address.toString().replaceFirst("^/", "");
+        for (var start = 0; start < what.length(); start += LINE_CHARACTERS_MAX) {
+            var end = Math.min(what.length(), start + LINE_CHARACTERS_MAX);
+            var part =
+                    (start > 0 ? "… " : "")
+                            + what.substring(start, end)
+                            + (end < what.length() ? " …" : "");
+            LOG.atLevel(level).log("{} at {}: {}: {}", user, from, part, outcome);
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.balsa.server.service.pipeline;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.net.Credentials;
+import io.balsa.server.net.RequestMemory;
+import io.balsa.server.service.admission.Cancellation;
+import io.balsa.server.service.admission.Claimant;
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.auth.Identity;
+import io.balsa.server.service.store.Caller;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.SocketAddress;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// One call of an [Endpoint] by a client: an RPC, which may be a stream of many requests, or an
+/// HTTP request. It is what an action knows about its caller. Thread-safe.
+///
+/// The client is authenticated once, when the call begins. So a stream outlives its token, as in
+/// etcd. But its principal is void as soon as the user's password changes.
+public final class Call implements Caller {
+    private static final Object IN_PROCESS = new Object();
+
+    private final Pipeline pipeline;
+    private final Endpoint endpoint;
+    private final Transport transport;
+    private final Executor executor;
+    private final Cancellation cancellation = new Cancellation();
+    private volatile Identity identity;
+    private volatile Claimant claimant;
+
+    /// How a call has arrived.
+    ///
+    /// @param eventLoop of its connection; null for a client in this process
+    /// @param isBinary are small responses so cheap to encode that the apply thread may do it?
+    public record Transport(
+            Credentials credentials,
+            RequestMemory memory,
+            @Nullable Executor eventLoop,
+            boolean isBinary) {}
+
+    Call(
+            Pipeline pipeline,
+            Endpoint endpoint,
+            Transport transport,
+            Executor executor,
+            Identity identity) {
+        this.pipeline = pipeline;
+        this.endpoint = endpoint;
+        this.transport = transport;
+        this.executor = executor;
+        this.identity = identity;
+        this.claimant = claimantOf(identity);
+    }
+
+    /// Health checks never have a user, and must not wait for others who have none.
+    private Claimant claimantOf(Identity client) {
+        return endpoint.work() == Work.PROBE
+                ? networkClaimant()
+                : new Claimant(
+                        pipeline.access().owner(client, address()), connection(), cancellation);
+    }
+
+    /// Looks at the credentials again, after the member has caught up.
+    void reauthenticate() {
+        if (identity.token() == Identity.Token.INVALID) {
+            identity = pipeline.access().identify(transport.credentials());
+        }
+        claimant = claimantOf(identity);
+    }
+
+    @Override
+    public Principal principal() {
+        return identity.principal();
+    }
+
+    /// Whose budgets the call uses. Equal objects are the same owner.
+    public Object owner() {
+        return claimant.owner();
+    }
+
+    /// Equal for all calls on one connection.
+    public Object connection() {
+        return requireNonNullElse(address(), IN_PROCESS);
+    }
+
+    /// The caller in a queue in which networks take turns, whoever their users are.
+    public Claimant networkClaimant() {
+        return new Claimant(AccessControl.network(address()), connection(), cancellation);
+    }
+
+    /// The caller in a queue in which owners take turns.
+    public Claimant claimant() {
+        return claimant;
+    }
+
+    public RequestMemory memory() {
+        return transport.memory();
+    }
+
+    /// Runs short tasks: the event loop of the connection, if there is one.
+    public Executor executor() {
+        return executor;
+    }
+
+    @Override
+    public @Nullable Executor eventLoop() {
+        return transport.eventLoop();
+    }
+
+    /// Admits and executes a step of a request that is authorized already. The store checks the
+    /// caller's permission for it.
+    public <T> CompletableFuture<T> run(Request<T> step) {
+        return pipeline.run(this, step);
+    }
+
+    /// Why the caller may no longer see changes of these keys, or null. Cheap. A refusal is logged.
+    public @Nullable Problem checkWatch(KeyRange keys) {
+        return pipeline.checkWatch(this, keys);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> compute(Callable<T> task) {
+        return pipeline.budgets().compute(claimant, task);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> encode(Callable<T> task) {
+        return pipeline.budgets().encode(claimant, task);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
+        return pipeline.budgets().rehearse(claimant, keys, task);
+    }
+
+    <T> CompletableFuture<T> encodeSmall(Callable<T> encoding) {
+        return transport.isBinary()
+                ? attempt(encoding)
+                : completedFuture(encoding).thenComposeAsync(Call::attempt, executor);
+    }
+
+    private static <T> CompletableFuture<T> attempt(Callable<T> task) {
+        try {
+            return completedFuture(task.call());
+        } catch (Exception failure) {
+            return failedFuture(failure);
+        }
+    }
+
+    /// The client has cancelled the call, or disconnected.
+    public void cancel() {
+        cancellation.cancel();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancellation.isCancelled();
+    }
+
+    /// Runs `listener` when the call is cancelled, or now if it is.
+    public void onCancel(Runnable listener) {
+        cancellation.onCancel(listener);
+    }
+
+    /// The same caller, for cleaning up after the call was cancelled.
+    public Call detached() {
+        return new Call(pipeline, endpoint, transport, executor, identity);
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
+    Identity identity() {
+        return identity;
+    }
+
+    @Nullable SocketAddress address() {
+        return transport.credentials().address();
+    }
+}

@@ -1,0 +1,104 @@
+package io.balsa.server.service.pipeline;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.store.StoreAnswer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/// What a client wants, whichever API it came through. Creating one has no effect: the [Pipeline]
+/// decides whether and when its action runs.
+///
+/// @param <T> the result
+/// @param requirement what it needs in addition to what its [Endpoint] needs
+/// @param work null for that of its endpoint
+/// @param units how much of the budget for `work` it takes while its action runs
+/// @param event null to log the name of its endpoint
+public record Request<T>(
+        Requirement requirement,
+        @Nullable Work work,
+        int units,
+        @Nullable AuditEvent event,
+        Action<T> action) {
+
+    /// Executes a request. It is called on an event loop, so it must not block.
+    @FunctionalInterface
+    public interface Action<T> {
+        CompletableFuture<T> execute(Call call) throws Exception;
+    }
+
+    /// Creates a response from a result. An exception fails the request.
+    @FunctionalInterface
+    public interface Encoder<T, R> {
+        R encode(T result) throws Exception;
+    }
+
+    /// A request that needs no more than its endpoint declares.
+    public static <T> Request<T> of(Action<T> action) {
+        return new Request<>((_, _) -> null, null, 1, null, action);
+    }
+
+    /// The same with a result that is cheap to compute.
+    public static <T> Request<T> immediate(Callable<T> result) {
+        return of(_ -> completedFuture(result.call()));
+    }
+
+    /// An invalid request. Only a caller who is authorized learns what is wrong with it.
+    public static <T> Request<T> invalid(Throwable reason) {
+        return of(_ -> failedFuture(reason));
+    }
+
+    public Request<T> requiring(Requirement other) {
+        return new Request<>(other, work, units, event, action);
+    }
+
+    public Request<T> costing(Work kind, int count) {
+        return new Request<>(requirement, kind, count, event, action);
+    }
+
+    public Request<T> loggedAs(AuditEvent other) {
+        return new Request<>(requirement, work, units, other, action);
+    }
+
+    /// The same request with another action.
+    public <R> Request<R> doing(Action<R> other) {
+        return new Request<>(requirement, work, units, event, other);
+    }
+
+    /// Encodes the result. A worker does that for a large [StoreAnswer]; any other result must be
+    /// cheap to encode.
+    public <R> Request<R> map(Encoder<? super T, R> encoder) {
+        return map(encoder, result -> !(result instanceof StoreAnswer answer) || answer.isSmall());
+    }
+
+    /// Encodes the result on a worker.
+    public <R> Request<R> mapLarge(Encoder<? super T, R> encoder) {
+        return map(encoder, _ -> false);
+    }
+
+    /// Encodes the result, on a worker unless it is small. That is part of the request's budget.
+    public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
+        var isChange = event != null && event.isChange();
+        return doing(call ->
+                action.execute(call)
+                        .thenCompose(result -> {
+                            Callable<R> encoding = () -> encoder.encode(result);
+                            if (isSmall.test(result)) {
+                                return call.encodeSmall(encoding);
+                            }
+                            var encoded = call.encode(encoding);
+                            return isChange
+                                    ? encoded.exceptionallyCompose(failure ->
+                                            failedFuture(RequestFailure.afterWrite(failure)))
+                                    : encoded;
+                        }));
+    }
+}

@@ -1,0 +1,169 @@
+package io.balsa.server.service.pipeline;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.command.CommandRules;
+import io.balsa.kv.store.command.RequestValidation;
+import io.balsa.kv.store.command.SizeViolation;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.store.RequestListener;
+import io.balsa.server.service.store.RequestListener.Access;
+import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.WriteNumber;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Creates the requests for the store, for all APIs: validates them, and says what they need and
+/// cost.
+///
+/// @param listener is told the outcome of each request for keys
+public record StoreRequests(
+        ReplicatedStore store, RequestValidation validation, RequestListener listener) {
+
+    /// An operation on up to so many single keys is no [Work#RANGE].
+    private static final int FEW_KEYS = 16;
+
+    /// A range query, or a transaction that is read-only.
+    public Request<StoreAnswer> read(Operation query, Consistency consistency) {
+        var problem = validation.problem(query);
+        if (problem.isPresent()) {
+            return invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query));
+        }
+        var request = request(query, Access.READ, call -> store.read(call, query, consistency));
+        return keys(query) <= FEW_KEYS
+                ? request.costing(Work.READ, 1)
+                : request.costing(Work.RANGE, Work.rangeUnits(0, CommandRules.parts(query)));
+    }
+
+    /// The changes of a key since the last compaction.
+    public Request<StoreAnswer> history(Bytes key, int changesMax, Consistency consistency) {
+        var query = RangeQuery.of(KeyRange.of(key));
+        var problem = validation.problem(query);
+        return problem.isPresent()
+                ? invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query))
+                : request(
+                                query,
+                                Access.READ,
+                                call -> store.history(call, key, changesMax, consistency))
+                        .costing(Work.RANGE, 1);
+    }
+
+    /// An operation that may write.
+    ///
+    /// @param number makes it idempotent, or null
+    public Request<StoreAnswer> write(Operation operation, @Nullable WriteNumber number) {
+        var serial = number == null ? null : number.serial();
+        return write(operation, serial, call -> store.write(call, operation, number));
+    }
+
+    /// See [ReplicatedStore#writeIdempotent].
+    public Request<StoreAnswer> writeIdempotent(Operation.Txn txn) {
+        return write(txn, null, call -> store.writeIdempotent(call, txn));
+    }
+
+    private Request<StoreAnswer> write(
+            Operation operation,
+            @Nullable SessionSerial serial,
+            Request.Action<StoreAnswer> action) {
+        var access = operation instanceof Operation.DeleteRange ? Access.DELETE : Access.WRITE;
+        var problem = validation.problem(operation, serial);
+        if (problem.isPresent()) {
+            return invalid(
+                    access, problem.get(), () -> validation.sizeViolation(operation, serial));
+        }
+        var request = request(operation, access, action);
+        var keys = keys(operation);
+        var bytes = CommandFormat.size(operation, serial);
+        return keys <= FEW_KEYS
+                ? request.costing(Work.WRITE, Work.units(bytes) + keys / 2)
+                : request.costing(
+                        Work.RANGE, Work.rangeUnits(bytes, CommandRules.parts(operation)));
+    }
+
+    private Request<StoreAnswer> request(
+            Operation operation, Access access, Request.Action<StoreAnswer> action) {
+        return new Request<>(
+                Requirement.toExecute(operation),
+                null,
+                1,
+                AuditEvent.of(operation, access != Access.READ),
+                call ->
+                        action.execute(call)
+                                .whenComplete(
+                                        (_, failure) -> listener.onEnd(access, failure == null)));
+    }
+
+    /// It keeps nothing of the operation, which may be huge. The message for one that is too large
+    /// names the limit.
+    private Request<StoreAnswer> invalid(
+            Access access, Problem problem, Supplier<Optional<SizeViolation>> size) {
+        var violation =
+                problem == Problem.REQUEST_TOO_LARGE ? size.get() : Optional.<SizeViolation>empty();
+        var failure =
+                violation.isPresent()
+                        ? RequestFailure.tooLarge(problem, violation.get())
+                        : RequestFailure.of(problem);
+        return Request.of(_ -> {
+            listener.onEnd(access, false);
+            throw failure;
+        });
+    }
+
+    /// How many keys an operation names. A transaction counts as one more, a range as more than
+    /// [#FEW_KEYS].
+    private static int keys(Operation operation) {
+        return switch (operation) {
+            case Operation.Put _ -> 1;
+            case Operation.DeleteRange delete -> keys(delete.keys());
+            case RangeQuery query -> keys(query.keys());
+            case Operation.Txn(var compares, var success, var failure) ->
+                    1
+                            + compares.stream().mapToInt(compare -> keys(compare.keys())).sum()
+                            + success.stream().mapToInt(StoreRequests::keys).sum()
+                            + failure.stream().mapToInt(StoreRequests::keys).sum();
+        };
+    }
+
+    private static int keys(KeyRange range) {
+        return range.isSingle() ? 1 : FEW_KEYS + 1;
+    }
+
+    /// A command that is not an operation on keys. It takes the budget of its endpoint.
+    public Request<StoreAnswer> command(Command command) {
+        return Request.of(call -> store.execute(call, command))
+                .requiring((authorization, principal) -> authorization.check(principal, command))
+                .loggedAs(AuditEvent.of(command));
+    }
+
+    /// Makes `revision` the first one that can be read.
+    ///
+    /// @param untilFree complete only once this member has freed the memory of earlier revisions
+    public Request<StoreAnswer> compact(long revision, boolean untilFree) {
+        var compaction = command(new Command.Compact(revision)).costing(Work.ADMINISTRATION, 1);
+        return compaction.doing(call ->
+                compaction
+                        .action()
+                        .execute(call)
+                        .thenCompose(answer ->
+                                untilFree
+                                        ? store.freeCompacted().thenApply(_ -> answer)
+                                        : completedFuture(answer))
+                        .whenComplete(
+                                (_, failure) -> listener.onEnd(Access.WRITE, failure == null)));
+    }
+}

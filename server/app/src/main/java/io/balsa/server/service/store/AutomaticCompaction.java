@@ -1,0 +1,96 @@
+package io.balsa.server.service.store;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.store.CompactionPolicy.Extent;
+import io.balsa.server.service.store.CompactionPolicy.Retention;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.ScheduledExecutorService;
+
+/// Compacts the store when its history exceeds the limits, and frees the memory.
+public final class AutomaticCompaction {
+    private static final long PERIOD_MILLIS = 100;
+
+    private final ReplicatedStore store;
+    private final CompactionPolicy policy;
+    private final ScheduledExecutorService clock;
+
+    // Only used by tasks of the clock.
+    private boolean isBusy;
+    private long measuredAt = -1;
+    private Extent extent = new Extent(0, 0, 0);
+
+    /// The size of the history.
+    ///
+    /// @param isMore is there more memory to free before the size counts?
+    private record Measured(Extent extent, boolean isMore) {
+        /// Frees and measures at once, so that no compaction comes between.
+        static Measured of(KvStore store) {
+            var isMore = store.freeSome();
+            return new Measured(Extent.of(store), isMore);
+        }
+    }
+
+    private AutomaticCompaction(
+            ReplicatedStore store, Retention retention, ScheduledExecutorService clock) {
+        this.store = store;
+        this.policy = new CompactionPolicy(retention);
+        this.clock = clock;
+    }
+
+    /// Starts the checks, which end when the clock stops.
+    public static void start(
+            ReplicatedStore store, Retention retention, ScheduledExecutorService clock) {
+        var compaction = new AutomaticCompaction(store, retention, clock);
+        var _ =
+                clock.scheduleWithFixedDelay(
+                        compaction::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+    }
+
+    /// Leaves the store alone if it has applied nothing since the last time.
+    private void look() {
+        if (isBusy) {
+            return;
+        }
+        var applied = store.state().appliedIndex();
+        if (applied == measuredAt) {
+            decide(); // Revisions also become too old without a change.
+            return;
+        }
+        isBusy = true;
+        var _ =
+                store.ask(Measured::of, Consistency.LOCAL)
+                        .whenCompleteAsync((measured, _) -> onMeasured(measured, applied), clock);
+    }
+
+    private void onMeasured(@Nullable Measured measured, long applied) {
+        isBusy = false;
+        if (measured == null) {
+            return;
+        }
+        if (measured.isMore()) {
+            look();
+            return;
+        }
+        extent = measured.extent();
+        measuredAt = applied;
+        decide();
+    }
+
+    private void decide() {
+        var state = store.state();
+        var isLeader = state.member().equals(state.leader());
+        var target = policy.target(extent, System.nanoTime(), isLeader);
+        if (target > Math.max(extent.compacted(), 0)) {
+            isBusy = true;
+            var _ =
+                    store.executeAsCluster(new Command.Compact(target))
+                            .whenCompleteAsync((_, _) -> isBusy = false, clock);
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.balsa.server.service.store;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.Subscription;
+import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.server.service.store.GroupRequest.AddLearner;
+import io.balsa.server.service.store.GroupRequest.Conditional;
+import io.balsa.server.service.store.GroupRequest.Transfer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// A member's group, for administration: its members, its leader and its state.
+///
+/// Answers are futures that fail with a [RequestFailure]. If there is no leader, or another change
+/// is in progress, a request is repeated until its time is up. Nothing here blocks.
+public final class GroupAdministration {
+    private final RaftNode<?> node;
+    private final RequestDeadlines deadlines;
+
+    /// The group of `node`.
+    public GroupAdministration(RaftNode<?> node, RequestDeadlines deadlines) {
+        this.node = node;
+        this.deadlines = deadlines;
+    }
+
+    /// The state of the group, as this member knows it.
+    public RaftState state() {
+        return node.state();
+    }
+
+    /// Passes the state to `listener`, now and after every change, one at a time, until the
+    /// subscription is closed. The listener must be fast.
+    public Subscription watch(Consumer<RaftState> listener) {
+        return node.watch(listener);
+    }
+
+    /// Has this member received a Raft message since it started?
+    public boolean wasContacted() {
+        return node.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0;
+    }
+
+    /// Creates a group. Completes when this member has the membership on its disk and, if it is
+    /// alone, leads.
+    ///
+    /// @param first the voters with their addresses, including this member
+    public CompletableFuture<MembershipEntry> found(SortedMap<MemberId, String> first) {
+        try {
+            MemberAddressCheck.check(first);
+        } catch (RequestFailure wrong) {
+            return failedFuture(wrong);
+        }
+        var begun = node.membership().found(Membership.ofVoters(first));
+        var settled =
+                first.size() == 1
+                        ? begun.thenCompose(_ ->
+                                node.await().leader(Duration.ofNanos(deadlines.patienceNanos())))
+                        : begun;
+        return explained(settled.thenApply(RaftState::effective));
+    }
+
+    /// Changes the group. Completes with the new membership.
+    ///
+    /// @param isCancelled ends the retries
+    public CompletableFuture<MembershipEntry> ask(Conditional asked, BooleanSupplier isCancelled) {
+        var changed =
+                new RetryingRequest<MembershipEntry, MembershipEntry>(
+                                deadlines,
+                                () ->
+                                        isCancelled.getAsBoolean()
+                                                ? failedFuture(RequestFailure.cancelled())
+                                                : attempt(asked),
+                                (entry, answer) -> answer.complete(entry),
+                                asked.expected() == null
+                                        ? RetryingRequest.Kind.MEMBERSHIP_CHANGE
+                                        : RetryingRequest.Kind.CONDITIONAL_CHANGE,
+                                UnaryOperator.identity())
+                        .start();
+        if (asked.request() instanceof AddLearner learner && learner.patienceNanos() > 0) {
+            return changed.thenCompose(entry -> caughtUp(learner, entry));
+        }
+        return changed;
+    }
+
+    private CompletableFuture<MembershipEntry> attempt(Conditional asked) {
+        var state = node.state();
+        var obstacle = state.leader() == null ? NotAMember.obstacle(state) : null;
+        if (obstacle != null) {
+            return failedFuture(RequestFailure.refused(FailureCategory.NO_LEADER, obstacle));
+        }
+        if (asked.request() instanceof Transfer(var to)) {
+            return transfer(to);
+        }
+        if (state.role() instanceof Role.Leader) {
+            return change(asked, state.effective());
+        }
+        // What this member knows may be old, so it first learns what was committed.
+        return node.read(Consistency.LINEARIZABLE, node::state)
+                .thenCompose(now -> change(asked, now.effective()));
+    }
+
+    /// Requests the change that leads from `present` to what is asked for.
+    private CompletableFuture<MembershipEntry> change(Conditional asked, MembershipEntry present) {
+        var expected = asked.expected();
+        if (expected != null && expected.index() > present.index()) {
+            var reason = new ChangeRefusal.InProgress(expected);
+            return failedFuture(
+                    new RaftException.ChangeRefused(
+                            reason, "this member does not know entry " + expected + " yet"));
+        }
+        try {
+            var change = MembershipChanges.of(asked.request(), present.membership());
+            return node.membership().change(change, expected == null ? present.id() : expected);
+        } catch (RequestFailure wrong) {
+            return failedFuture(wrong);
+        }
+    }
+
+    private CompletableFuture<MembershipEntry> transfer(@Nullable MemberId to) {
+        var isOver =
+                to == null
+                        ? node.membership().transferLeadership()
+                        : node.membership().transferLeadership(to);
+        return isOver.thenApply(_ -> node.state().effective());
+    }
+
+    private CompletableFuture<MembershipEntry> caughtUp(AddLearner learner, MembershipEntry entry) {
+        var within = Duration.ofNanos(learner.patienceNanos());
+        return explained(
+                node.membership()
+                        .awaitCaughtUp(learner.member(), 0, within, _ -> {})
+                        .thenApply(_ -> entry));
+    }
+
+    /// Takes a snapshot of this member now. Completes with its last entry.
+    public CompletableFuture<EntryId> snapshot() {
+        return explained(node.trigger().snapshot());
+    }
+
+    private static <T> CompletableFuture<T> explained(CompletionStage<T> answer) {
+        return answer.toCompletableFuture()
+                .exceptionallyCompose(failure -> {
+                    var cause = FailureCauses.of(failure);
+                    return failedFuture(
+                            cause instanceof RaftException known
+                                    ? RequestFailure.ofChange(known)
+                                    : cause);
+                });
+    }
+}

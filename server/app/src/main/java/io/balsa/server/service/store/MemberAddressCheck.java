@@ -1,0 +1,56 @@
+package io.balsa.server.service.store;
+
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.node.RaftException;
+import io.balsa.server.Address;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Checks addresses before they enter the log, where a wrong one would be hard to correct.
+final class MemberAddressCheck {
+    private MemberAddressCheck() {}
+
+    static void check(SortedMap<MemberId, String> members) throws RequestFailure {
+        for (var entry : members.entrySet()) {
+            check(entry.getKey(), entry.getValue());
+        }
+    }
+
+    /// Checks that no other member has one of these addresses. Two members at one address would
+    /// hide each other.
+    static void checkFree(SortedMap<MemberId, String> moved, Membership membership)
+            throws RequestFailure {
+        var all = new TreeMap<>(membership.addresses());
+        all.putAll(moved);
+        for (var entry : moved.entrySet()) {
+            for (var other : all.entrySet()) {
+                if (!other.getKey().equals(entry.getKey())
+                        && other.getValue().equals(entry.getValue())) {
+                    throw RequestFailure.ofChange(
+                            new RaftException.ChangeRefused(
+                                    new ChangeRefusal.MemberExists(other.getKey()),
+                                    "the group has member %s at %s; remove or move that one first"
+                                            .formatted(other.getKey(), other.getValue())));
+                }
+            }
+        }
+    }
+
+    static void check(MemberId member, String text) throws RequestFailure {
+        String problem;
+        try {
+            var address = Address.parse(text);
+            if (address.port() != 0 && !address.isWildcard()) {
+                return;
+            }
+            problem = "\"%s\" does not say where others reach it".formatted(text);
+        } catch (IllegalArgumentException broken) {
+            problem = String.valueOf(broken.getMessage());
+        }
+        throw RequestFailure.refused(
+                FailureCategory.INVALID, "the address of member %s: %s".formatted(member, problem));
+    }
+}

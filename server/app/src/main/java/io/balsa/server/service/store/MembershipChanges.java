@@ -1,0 +1,125 @@
+package io.balsa.server.service.store;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipChange;
+import io.balsa.server.service.store.GroupRequest.AddLearner;
+import io.balsa.server.service.store.GroupRequest.AddNewMember;
+import io.balsa.server.service.store.GroupRequest.AtOnce;
+import io.balsa.server.service.store.GroupRequest.Move;
+import io.balsa.server.service.store.GroupRequest.Promote;
+import io.balsa.server.service.store.GroupRequest.Remove;
+import io.balsa.server.service.store.GroupRequest.ReplaceVoters;
+import io.balsa.server.service.store.GroupRequest.Transfer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Converts a request into a [MembershipChange], given the present membership.
+final class MembershipChanges {
+    private MembershipChanges() {}
+
+    /// @throws RequestFailure when the request is invalid
+    static MembershipChange of(GroupRequest request, Membership membership) throws RequestFailure {
+        return switch (request) {
+            case AddLearner learner -> learner(learner, membership);
+            case AddNewMember(var address, var autoPromote) ->
+                    learner(new AddLearner(newId(membership), address, autoPromote, 0), membership);
+            case Promote(var learners) -> new MembershipChange.Promote(learners);
+            case ReplaceVoters(var voters, var retain) ->
+                    new MembershipChange.ReplaceVoters(reached(voters, membership), retain);
+            case Remove(var members) -> removal(members, membership);
+            case Move(var addresses) -> move(addresses, membership);
+            case AtOnce(var inner) -> new MembershipChange.AtOnce(of(inner, membership));
+            case Transfer _ -> throw new IllegalArgumentException("a transfer changes no members");
+        };
+    }
+
+    /// Ids of removed members are never used again.
+    private static MemberId newId(Membership membership) {
+        var known = new TreeSet<>(membership.members());
+        known.addAll(membership.retired());
+        return MemberId.of(known.isEmpty() ? 1 : known.last().value() + 1);
+    }
+
+    /// The address of a learner can be changed at the same time, because it does not vote.
+    private static MembershipChange learner(AddLearner learner, Membership membership)
+            throws RequestFailure {
+        var member = learner.member();
+        MemberAddressCheck.check(member, learner.address());
+        var moved = new TreeMap<>(Map.of(member, learner.address()));
+        MemberAddressCheck.checkFree(moved, membership);
+        var known = membership.addresses().get(member);
+        if (membership.isVoter(member)) {
+            if (learner.address().equals(known)) {
+                return new MembershipChange.Batch(List.of());
+            }
+            throw RequestFailure.refused(
+                    FailureCategory.REFUSED,
+                    "member %s votes, and the group has it at %s; if it is at %s now, move it"
+                            .formatted(member, known, learner.address()));
+        }
+        var add = new MembershipChange.AddLearners(moved, learner.autoPromote());
+        return membership.learners().contains(member)
+                ? new MembershipChange.Batch(
+                        List.of(new MembershipChange.SetAddress(member, learner.address()), add))
+                : add;
+    }
+
+    private static MembershipChange move(
+            SortedMap<MemberId, String> addresses, Membership membership) throws RequestFailure {
+        MemberAddressCheck.check(addresses);
+        MemberAddressCheck.checkFree(addresses, membership);
+        var changes = new ArrayList<MembershipChange>();
+        addresses.forEach(
+                (member, address) -> changes.add(new MembershipChange.SetAddress(member, address)));
+        return new MembershipChange.Batch(changes);
+    }
+
+    private static SortedMap<MemberId, String> reached(
+            SortedMap<MemberId, String> voters, Membership membership) throws RequestFailure {
+        var reached = new TreeMap<MemberId, String>();
+        for (var entry : voters.entrySet()) {
+            var member = entry.getKey();
+            var given = entry.getValue();
+            var address = given.isEmpty() ? membership.addresses().getOrDefault(member, "") : given;
+            if (address.isEmpty()) {
+                throw RequestFailure.refused(
+                        FailureCategory.UNKNOWN_MEMBER,
+                        "the group has no member %s yet: add it as a learner, with its address"
+                                .formatted(member));
+            }
+            if (!given.isEmpty()) {
+                MemberAddressCheck.check(member, given);
+            }
+            reached.put(member, address);
+        }
+        return reached;
+    }
+
+    /// Removing a removed member is no error. Removing one that never existed is.
+    private static MembershipChange removal(SortedSet<MemberId> members, Membership membership)
+            throws RequestFailure {
+        var voters = new TreeSet<MemberId>();
+        var learners = new TreeSet<MemberId>();
+        for (var member : members) {
+            if (membership.isVoter(member)) {
+                voters.add(member);
+            } else if (membership.learners().contains(member)) {
+                learners.add(member);
+            } else if (!membership.retired().contains(member)) {
+                throw RequestFailure.refused(
+                        FailureCategory.UNKNOWN_MEMBER, "the group has no member " + member);
+            }
+        }
+        return new MembershipChange.Batch(
+                List.of(
+                        new MembershipChange.RemoveVoters(voters, false),
+                        new MembershipChange.RemoveLearners(learners)));
+    }
+}

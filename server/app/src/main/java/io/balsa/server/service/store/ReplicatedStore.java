@@ -1,0 +1,380 @@
+package io.balsa.server.service.store;
+
+import static io.balsa.raft.node.RequestOptions.DEFAULT;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.Command;
+import io.balsa.kv.store.Command.Execute;
+import io.balsa.kv.store.Command.OnBehalfOf;
+import io.balsa.kv.store.Command.RenewLeases;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.Rejected;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.LazyResult;
+import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.mvcc.OrderedPairs;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.Applied;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RequestOptions;
+import io.balsa.server.service.store.RetryingRequest.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The replicated store, as this member reaches it. Every member accepts every request.
+///
+/// Methods with a [Caller] execute requests that the request pipeline has admitted. They check the
+/// caller's permission once more, on the very state that a read sees or a write is applied to.
+/// Methods without one are for the member's own work.
+///
+/// If there is no leader, or the leader is lost, a request is retried as long as no write can be
+/// applied twice. Futures fail with a [RequestFailure], also if the store refuses a request. They
+/// may complete on the apply thread. Thread-safe; nothing here blocks.
+public final class ReplicatedStore {
+    /// Each command is encoded for one proposal, so its memory need not be copied.
+    private static final RequestOptions UNCOPIED = DEFAULT.uncopied();
+
+    private final RaftNode<LazyResult> node;
+    private final KvStore store;
+    private final RequestDeadlines deadlines;
+    private final Options options;
+    private final CatchUp catchUp;
+
+    /// How requests are executed.
+    ///
+    /// @param limits of the work that one request may cause
+    /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
+    public record Options(
+            WorkLimits limits,
+            DeletionLimit deletions,
+            Consistency linearizable,
+            WriteTracer tracer) {}
+
+    /// The store of a member that has just started.
+    public ReplicatedStore(
+            RaftNode<LazyResult> node, KvStore store, RequestDeadlines deadlines, Options options) {
+        this.node = node;
+        this.store = store;
+        this.deadlines = deadlines;
+        this.options = options;
+        this.catchUp =
+                new CatchUp(node.state(), () -> ask(KvStore::revision, Consistency.LINEARIZABLE));
+    }
+
+    // ---- For clients ----
+
+    /// Executes an operation. Completes when it is on the disks of a quorum and applied here.
+    ///
+    /// @param number makes the write idempotent, or null
+    public CompletableFuture<StoreAnswer> write(
+            Caller caller, Operation operation, @Nullable WriteNumber number) {
+        if (number == null) {
+            return submit(caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
+        }
+        var command = new Execute(operation, number.serial(), options.limits);
+        return submit(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
+    }
+
+    /// The same for a transaction whose compares are false once it was applied. It is retried when
+    /// a leader is lost, so the response may be that of the second attempt.
+    public CompletableFuture<StoreAnswer> writeIdempotent(Caller caller, Operation.Txn txn) {
+        return submit(
+                caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
+    }
+
+    /// Executes a command that is not an operation on keys.
+    public CompletableFuture<StoreAnswer> execute(Caller caller, Command command) {
+        return submit(caller, command, Kind.WRITE, false);
+    }
+
+    private CompletableFuture<StoreAnswer> submit(
+            Caller caller, Command command, Kind kind, boolean isRetry) {
+        var trace = command instanceof Execute ? options.tracer.begin() : null;
+        var plain = CommandFormat.encode(new OnBehalfOf(caller.principal(), command));
+        var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
+        Supplier<CompletableFuture<Applied<LazyResult>>> attempt =
+                () -> unlessCancelled(caller, () -> propose(bytes));
+        Supplier<CompletableFuture<StoreAnswer>> write =
+                () ->
+                        retry(
+                                attempt,
+                                (applied, response) -> deliver(caller, applied, response),
+                                kind);
+        var response =
+                new EarlyRefusal(this, caller, command, isRetry)
+                        .check()
+                        .thenCompose(_ -> options.deletions.ifWithin(this, command, write));
+        return trace == null ? response : response.whenComplete((_, failure) -> trace.end(failure));
+    }
+
+    private static void deliver(
+            Caller caller, Applied<LazyResult> applied, CompletableFuture<StoreAnswer> response) {
+        if (applied.result() instanceof KvResult ready) {
+            complete(response, applied.id(), ready);
+            return;
+        }
+        var _ =
+                caller.compute(applied.result()::result)
+                        .whenComplete((result, failure) -> {
+                            if (failure == null) {
+                                complete(response, applied.id(), result);
+                            } else {
+                                response.completeExceptionally(RequestFailure.afterWrite(failure));
+                            }
+                        });
+    }
+
+    /// Executes a range query or a read-only transaction.
+    public CompletableFuture<StoreAnswer> read(
+            Caller caller, Operation query, Consistency consistency) {
+        var question =
+                permitted(
+                        caller,
+                        Requirement.toExecute(query),
+                        replica -> replica.read(query, options.limits));
+        var eventLoop = caller.eventLoop();
+        var isQuick =
+                query instanceof RangeQuery range
+                        && range.keys().isSingle()
+                        && store.largestPairOnDisk() == 0;
+        var how = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
+        return retry(
+                () ->
+                        unlessCancelled(
+                                caller, () -> readOnce(question, forClient(consistency), how)),
+                (outcome, response) -> {
+                    if (outcome instanceof KvResult ready) {
+                        complete(response, now(), ready);
+                    } else {
+                        readOnWorker(caller, question, response);
+                    }
+                },
+                Kind.READ);
+    }
+
+    /// The view is frozen when the worker is free, so waiting reads keep no old state in memory.
+    private void readOnWorker(
+            Caller caller,
+            Function<KvStore, LazyResult> question,
+            CompletableFuture<StoreAnswer> response) {
+        var _ =
+                caller.compute(() -> ask(question, Consistency.LOCAL).join().result())
+                        .whenComplete((result, failure) -> {
+                            if (failure == null) {
+                                complete(response, now(), result);
+                            } else {
+                                response.completeExceptionally(failure);
+                            }
+                        });
+    }
+
+    private Function<KvStore, LazyResult> permitted(
+            Caller caller, Requirement requirement, Function<KvStore, LazyResult> question) {
+        return replica -> {
+            var problem = requirement.check(replica.authorization(), caller.principal());
+            return problem == null
+                    ? question.apply(replica)
+                    : new Rejected(replica.revision(), problem);
+        };
+    }
+
+    /// The changes of a key since the last compaction: see [KvStore#history].
+    public CompletableFuture<StoreAnswer> history(
+            Caller caller, Bytes key, int changesMax, Consistency consistency) {
+        return query(
+                        caller,
+                        Requirement.toRead(KeyRange.of(key)),
+                        replica -> replica.history(key, changesMax, options.limits),
+                        consistency)
+                .thenCompose(result -> {
+                    var response = new CompletableFuture<StoreAnswer>();
+                    complete(response, now(), result);
+                    return response;
+                });
+    }
+
+    /// Reads the store with any function, if the caller meets `requirement` in the same state.
+    ///
+    /// @param question runs on the apply thread, so it must be fast
+    public <T> CompletableFuture<T> query(
+            Caller caller,
+            Requirement requirement,
+            Function<KvStore, T> question,
+            Consistency consistency) {
+        Function<KvStore, T> guarded =
+                replica -> {
+                    var problem = requirement.check(replica.authorization(), caller.principal());
+                    if (problem != null) {
+                        throw new CompletionException(RequestFailure.of(problem));
+                    }
+                    return question.apply(replica);
+                };
+        return unlessCancelled(caller, () -> ask(guarded, forClient(consistency)));
+    }
+
+    /// Reads the latest key-values of this member on a worker, from a frozen view.
+    public <T> CompletableFuture<T> scan(
+            Caller caller, Requirement requirement, Function<OrderedPairs, T> scan) {
+        return caller.compute(() ->
+                scan.apply(
+                        query(caller, requirement, KvStore::frozenPairs, Consistency.LOCAL)
+                                .join()));
+    }
+
+    private Consistency forClient(Consistency wanted) {
+        return wanted == Consistency.LINEARIZABLE ? options.linearizable : wanted;
+    }
+
+    private static <T> CompletableFuture<T> unlessCancelled(
+            Caller caller, Supplier<CompletableFuture<T>> attempt) {
+        return caller.isCancelled() ? failedFuture(RequestFailure.cancelled()) : attempt.get();
+    }
+
+    // ---- For the member itself ----
+
+    /// Executes a command of the cluster.
+    public CompletableFuture<StoreAnswer> executeAsCluster(Command command) {
+        var bytes = CommandFormat.encode(new OnBehalfOf(Principal.CLUSTER, command));
+        // Renewing a lease twice is the same as once.
+        var kind = command instanceof RenewLeases ? Kind.DEDUPLICATED_WRITE : Kind.WRITE;
+        return retry(
+                () -> propose(bytes),
+                (applied, response) -> complete(response, applied.id(), applied.result().result()),
+                kind);
+    }
+
+    /// Executes a command that depends on what the leader of `term` knows. It is tried once.
+    public CompletableFuture<StoreAnswer> executeInTerm(Command command, long term) {
+        Supplier<CompletableFuture<StoreAnswer>> write =
+                () ->
+                        node.propose(CommandFormat.encode(command), UNCOPIED.inTerm(term))
+                                .thenApply(
+                                        done -> new StoreAnswer(done.id(), done.result().result()));
+        return options.deletions.ifWithin(this, command, write);
+    }
+
+    /// Reads the store with any function, without regard to permissions.
+    ///
+    /// @param question runs on the apply thread, so it must be fast
+    public <T> CompletableFuture<T> ask(Function<KvStore, T> question, Consistency consistency) {
+        return this.<T, T>retry(
+                () -> readOnce(question, consistency, DEFAULT),
+                (result, response) -> response.complete(result),
+                Kind.READ);
+    }
+
+    /// Frees the memory of compacted revisions, in steps that delay nobody.
+    public CompletableFuture<Boolean> freeCompacted() {
+        return ask(KvStore::freeSome, Consistency.LOCAL)
+                .thenComposeAsync(isMore -> isMore ? freeCompacted() : completedFuture(true));
+    }
+
+    // ---- State ----
+
+    /// Has this member caught up with its cluster at some time since it started? Until then, its
+    /// data and its users may be those of any earlier time.
+    public boolean hasCaughtUp() {
+        return catchUp.isDone(node::state);
+    }
+
+    /// Completes when this member has applied everything that was committed before this call.
+    public CompletableFuture<?> catchUp() {
+        return catchUp.await();
+    }
+
+    /// Checks once whether a linearizable read can be served now.
+    public CompletableFuture<Void> confirm(Duration timeout) {
+        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, DEFAULT.within(timeout))
+                .thenRun(catchUp::onCurrent);
+    }
+
+    public WriteTracer tracer() {
+        return options.tracer;
+    }
+
+    /// The users and roles that this member has applied.
+    public AuthState auth() {
+        return store.auth();
+    }
+
+    /// The members whose state differs from this one's. That must never happen.
+    public SortedSet<MemberId> divergedFrom() {
+        return node.divergedFrom();
+    }
+
+    /// Has the store reached its quota, so that puts are refused?
+    public boolean isFull() {
+        return store.isFull();
+    }
+
+    /// The state of the cluster, as this member knows it.
+    public RaftState state() {
+        return node.state();
+    }
+
+    // ---- Attempts ----
+
+    private <R, A> CompletableFuture<A> retry(
+            Supplier<CompletableFuture<R>> attempt,
+            BiConsumer<R, CompletableFuture<A>> delivery,
+            Kind kind) {
+        return new RetryingRequest<>(deadlines, attempt, delivery, kind, this::explain).start();
+    }
+
+    private RequestFailure explain(RequestFailure failure) {
+        return NotAMember.explain(failure, node.state().membershipStatus());
+    }
+
+    private CompletableFuture<Applied<LazyResult>> propose(ByteBuffer command) {
+        return unlessOutside(() -> node.propose(command, UNCOPIED));
+    }
+
+    private <T> CompletableFuture<T> readOnce(
+            Function<KvStore, T> question, Consistency consistency, RequestOptions how) {
+        Supplier<CompletableFuture<T>> read =
+                () -> node.read(consistency, () -> question.apply(store), how);
+        return consistency == Consistency.LOCAL ? read.get() : unlessOutside(read);
+    }
+
+    /// Fails at once if this member belongs to no cluster.
+    private <T> CompletableFuture<T> unlessOutside(Supplier<CompletableFuture<T>> attempt) {
+        var obstacle = NotAMember.obstacle(node.state());
+        return obstacle == null
+                ? attempt.get()
+                : failedFuture(RequestFailure.dropped(FailureCategory.NO_LEADER, obstacle));
+    }
+
+    private static void complete(
+            CompletableFuture<StoreAnswer> response, EntryId at, KvResult result) {
+        if (result instanceof Rejected(_, var problem)) {
+            response.completeExceptionally(RequestFailure.of(problem));
+        } else {
+            response.complete(new StoreAnswer(at, result));
+        }
+    }
+
+    private EntryId now() {
+        return new EntryId(node.state().term(), 0);
+    }
+}

@@ -1,0 +1,203 @@
+package io.balsa.server.service.store;
+
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.command.SizeViolation;
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.RaftException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+
+/// Why a request failed, in any API. The message says what to do. Check [#mayHaveHappened] before
+/// you repeat a write.
+public final class RequestFailure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final FailureCategory category;
+    private final Outcome outcome;
+
+    /// The [Problem] or [ChangeRefusal] behind it, if there is one.
+    private final transient @Nullable Object reason;
+
+    /// Whether a failed request was carried out.
+    public enum Outcome {
+        /// It was invalid, so it was not carried out.
+        REFUSED,
+        /// It was not carried out and never will be.
+        NOT_DONE,
+        /// It may have been carried out, or may still be. Never for a read.
+        UNKNOWN
+    }
+
+    RequestFailure(FailureCategory category, String message, Outcome outcome) {
+        this(category, message, outcome, null);
+    }
+
+    private RequestFailure(
+            FailureCategory category, String message, Outcome outcome, @Nullable Object reason) {
+        super(message, null, false, false);
+        this.category = category;
+        this.outcome = outcome;
+        this.reason = reason;
+    }
+
+    /// The failure of an invalid request.
+    public static RequestFailure invalid(String message) {
+        return refused(FailureCategory.INVALID, message);
+    }
+
+    /// The failure of a request that is refused for a reason outside of the store.
+    public static RequestFailure refused(FailureCategory category, String message) {
+        return new RequestFailure(category, message, Outcome.REFUSED);
+    }
+
+    /// The failure of a request that was dropped before it could take effect.
+    public static RequestFailure dropped(FailureCategory category, String message) {
+        return new RequestFailure(category, message, Outcome.NOT_DONE);
+    }
+
+    /// The failure of a request whose client no longer waits for it.
+    public static RequestFailure cancelled() {
+        return dropped(FailureCategory.TIMED_OUT, "the client has cancelled the request");
+    }
+
+    /// The failure of a request that the store refuses.
+    public static RequestFailure of(Problem problem) {
+        return new RequestFailure(
+                FailureCategory.of(problem), problem.message(), Outcome.REFUSED, problem);
+    }
+
+    /// A failure that names the limit as in the configuration.
+    public static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
+        var part = sizeViolation.part().name().toLowerCase(Locale.ROOT);
+        var message =
+                "%s: %s %d bytes, limits.%s_bytes_max is %d"
+                        .formatted(
+                                problem.message(),
+                                sizeViolation.part() == SizeViolation.Part.REQUEST
+                                        ? "it has"
+                                        : "a %s has".formatted(part),
+                                sizeViolation.bytes(),
+                                part,
+                                sizeViolation.bytesMax());
+        return new RequestFailure(FailureCategory.TOO_LARGE, message, Outcome.NOT_DONE);
+    }
+
+    /// The failure of a read or a write.
+    static RequestFailure of(RaftException failure) {
+        var category =
+                switch (failure) {
+                    case RaftException.NoLeader _, RaftException.ChangeRefused _ ->
+                            FailureCategory.NO_LEADER;
+                    case RaftException.Superseded _, RaftException.OtherTerm _ ->
+                            FailureCategory.LEADER_CHANGED;
+                    case RaftException.Overloaded _ -> FailureCategory.OVERLOADED;
+                    case RaftException.DiskFull _ -> FailureCategory.DISK_FULL;
+                    case RaftException.TooLarge _ -> FailureCategory.TOO_LARGE;
+                    case RaftException.OutcomeUnknown _ -> FailureCategory.LEADER_LOST;
+                    case RaftException.TimedOut _ -> FailureCategory.TIMED_OUT;
+                    case RaftException.Stopped _ -> FailureCategory.STOPPED;
+                };
+        return new RequestFailure(
+                category,
+                String.valueOf(failure.getMessage()),
+                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+    }
+
+    /// The failure of a change to the group.
+    static RequestFailure ofChange(RaftException failure) {
+        var category =
+                switch (failure) {
+                    case RaftException.ChangeRefused refused -> category(refused.reason());
+                    case RaftException.TooLarge _ -> FailureCategory.INVALID;
+                    case RaftException.OutcomeUnknown _ -> FailureCategory.TIMED_OUT;
+                    default -> of(failure).category;
+                };
+        return new RequestFailure(
+                category,
+                String.valueOf(failure.getMessage()),
+                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.REFUSED,
+                failure instanceof RaftException.ChangeRefused refused ? refused.reason() : null);
+    }
+
+    private static FailureCategory category(ChangeRefusal refusal) {
+        return switch (refusal) {
+            case ChangeRefusal.NotLeader(var leader) ->
+                    leader == null ? FailureCategory.NO_LEADER : FailureCategory.NOT_LEADER;
+            case ChangeRefusal.NotReady _ -> FailureCategory.NO_LEADER;
+            case ChangeRefusal.LeadershipLost _ -> FailureCategory.LEADER_CHANGED;
+            case ChangeRefusal.TooManyUnaltered _ -> FailureCategory.OVERLOADED;
+            case ChangeRefusal.GroupExists _ -> FailureCategory.ALREADY_FOUNDED;
+            case ChangeRefusal.NotAFounder _ -> FailureCategory.INVALID;
+            case ChangeRefusal.UnknownMember _ -> FailureCategory.UNKNOWN_MEMBER;
+            case ChangeRefusal.InProgress _,
+                    ChangeRefusal.MovedOn _,
+                    ChangeRefusal.EmptyMembership _,
+                    ChangeRefusal.NoMajorityLeft _,
+                    ChangeRefusal.MemberExists _,
+                    ChangeRefusal.ReusedId _,
+                    ChangeRefusal.NotCaughtUp _,
+                    ChangeRefusal.CancelledByRemoval _,
+                    ChangeRefusal.NotAVoter _,
+                    ChangeRefusal.TooFarBehind _,
+                    ChangeRefusal.NoQuorumToElect _,
+                    ChangeRefusal.Transferring _ ->
+                    FailureCategory.REFUSED;
+            case ChangeRefusal.TransferTimedOut _ -> FailureCategory.TIMED_OUT;
+        };
+    }
+
+    /// The same failure, of a request whose earlier attempt may have happened.
+    RequestFailure orWorse(boolean mayHaveHappened) {
+        return !mayHaveHappened || mayHaveHappened()
+                ? this
+                : new RequestFailure(
+                        category, String.valueOf(getMessage()), Outcome.UNKNOWN, reason);
+    }
+
+    /// The same failure, of a request whose write was applied or may have been.
+    public static Throwable afterWrite(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                ? known.orWorse(true)
+                : failure;
+    }
+
+    /// The same failure with another message.
+    RequestFailure withMessage(String message) {
+        return new RequestFailure(category, message, outcome, reason);
+    }
+
+    public FailureCategory category() {
+        return category;
+    }
+
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    /// May the request have been carried out, or still be carried out? If false, it was not and
+    /// never will be. Always false for a read.
+    public boolean mayHaveHappened() {
+        return outcome == Outcome.UNKNOWN;
+    }
+
+    /// The leader, if this member knows it and the request needs it.
+    public @Nullable MemberId leader() {
+        return reason instanceof ChangeRefusal.NotLeader(var leader) ? leader : null;
+    }
+
+    /// Why the group was not changed; null if the request failed for another reason.
+    public @Nullable ChangeRefusal refusal() {
+        return reason instanceof ChangeRefusal refusal ? refusal : null;
+    }
+
+    /// Why the store refused a request that ended with `failure`; null if it failed otherwise.
+    public static @Nullable Problem problem(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                        && known.reason instanceof Problem problem
+                ? problem
+                : null;
+    }
+}

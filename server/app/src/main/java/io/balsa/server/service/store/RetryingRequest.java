@@ -1,0 +1,242 @@
+package io.balsa.server.service.store;
+
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.node.RaftException;
+import io.balsa.server.service.store.RequestFailure.Outcome;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/// Retries one request of a client: until it has an answer, until it fails in a way that must not
+/// be repeated, or until its time is up.
+///
+/// @param <R> the group's result
+/// @param <A> the answer for the client
+final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
+    /// Shorter than any election, and long enough for many waiting requests.
+    private static final long FIRST_DELAY_NANOS = 5_000_000;
+
+    private static final long DELAY_NANOS_MAX = 200_000_000;
+
+    /// Changes are rare, so the delay need not grow.
+    private static final long CHANGE_DELAY_NANOS = 20_000_000;
+
+    /// How long a request whose time is up waits for a retry that has just begun. That is most
+    /// likely refused at once, too, and then the client knows that nothing was done.
+    private static final long LAST_RETRY_NANOS = 1_000_000_000;
+
+    private final long since = System.nanoTime();
+    private final CompletableFuture<A> answer = new CompletableFuture<>();
+    private final RequestDeadlines deadlines;
+    private final Supplier<CompletableFuture<R>> attempt;
+    private final BiConsumer<R, CompletableFuture<A>> delivery;
+    private final Kind kind;
+    private final UnaryOperator<RequestFailure> explanation;
+    private long delay;
+
+    // Protected by the lock of this object: no attempt begins after the client was told that none
+    // is in progress.
+    private boolean isOver;
+    private boolean mayHaveHappened;
+    private @Nullable RequestFailure setback;
+    private long awaitsRetryUntil = since;
+
+    /// The kind of a request decides when it may be repeated.
+    enum Kind {
+        /// A write that must not be applied twice: only if it certainly was not applied.
+        WRITE,
+        /// A write that the store recognises if it comes again: always.
+        DEDUPLICATED_WRITE,
+        /// A read: always.
+        READ,
+        /// A change to the group: if there is no leader, or another change is in progress or came
+        /// first. That usually ends soon. An attempt may take longer than other requests, because a
+        /// learner must catch up.
+        MEMBERSHIP_CHANGE,
+        /// A change to the group for one membership only. It ends when that is not in force.
+        CONDITIONAL_CHANGE;
+
+        private boolean isChange() {
+            return this == MEMBERSHIP_CHANGE || this == CONDITIONAL_CHANGE;
+        }
+    }
+
+    /// @param attempt one attempt; fails with a [RequestFailure] if another one is useless
+    /// @param delivery creates the client's answer from a result, possibly later
+    /// @param explanation adds details to a failure before the client gets it
+    RetryingRequest(
+            RequestDeadlines deadlines,
+            Supplier<CompletableFuture<R>> attempt,
+            BiConsumer<R, CompletableFuture<A>> delivery,
+            Kind kind,
+            UnaryOperator<RequestFailure> explanation) {
+        this.deadlines = deadlines;
+        this.attempt = attempt;
+        this.delivery = delivery;
+        this.kind = kind;
+        this.explanation = explanation;
+        this.delay = kind.isChange() ? CHANGE_DELAY_NANOS : FIRST_DELAY_NANOS;
+    }
+
+    CompletableFuture<A> start() {
+        if (!kind.isChange()) {
+            deadlines.add(this);
+        }
+        var _ = attempt.get().whenComplete(this::onEnd);
+        return answer;
+    }
+
+    private void tryAgain() {
+        synchronized (this) {
+            if (isOver) {
+                return;
+            }
+            setback = null;
+            awaitsRetryUntil = System.nanoTime() + LAST_RETRY_NANOS;
+        }
+        var _ = attempt.get().whenComplete(this::onEnd);
+    }
+
+    private void onEnd(@Nullable R result, @Nullable Throwable failure) {
+        if (failure == null) {
+            succeed(result);
+            return;
+        }
+        switch (FailureCauses.of(failure)) {
+            case RaftException known when kind.isChange() ->
+                    onFailure(RequestFailure.ofChange(known), isPassing(known));
+            case RaftException known -> {
+                var reason = RequestFailure.of(known);
+                onFailure(reason, isWorthAnotherTry(reason));
+            }
+            case RequestFailure refusal -> onFailure(refusal, false);
+            case Throwable unexpected -> {
+                deadlines.remove(this);
+                answer.completeExceptionally(unexpected);
+            }
+        }
+    }
+
+    @SuppressWarnings("NullAway") // Without a failure the result is whatever the type says.
+    private void succeed(@Nullable R result) {
+        deadlines.remove(this);
+        try {
+            delivery.accept(result, isInDoubt() ? doubtful() : answer);
+        } catch (RuntimeException | Error failure) { // Such as: no more threads can be started.
+            answer.completeExceptionally(failure);
+        }
+    }
+
+    private synchronized boolean isInDoubt() {
+        return mayHaveHappened && kind == Kind.DEDUPLICATED_WRITE;
+    }
+
+    /// If the store refuses a retry without looking into its session, that says nothing about the
+    /// earlier attempt. A client that took it for a refusal of the write would send it again as a
+    /// new one.
+    private CompletableFuture<A> doubtful() {
+        var ofRetry = new CompletableFuture<A>();
+        var _ =
+                ofRetry.whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        answer.complete(result);
+                    } else {
+                        answer.completeExceptionally(
+                                isBeforeSession(failure)
+                                        ? RequestFailure.afterWrite(failure)
+                                        : failure);
+                    }
+                });
+        return ofRetry;
+    }
+
+    private static boolean isBeforeSession(Throwable failure) {
+        return failure instanceof RequestFailure known
+                && switch (known.category()) {
+                    case SESSION_LOST, UNAUTHENTICATED, PERMISSION_DENIED -> true;
+                    default -> false;
+                };
+    }
+
+    private void onFailure(RequestFailure failure, boolean isWorthAnotherTry) {
+        boolean tryAgain;
+        RequestFailure worst;
+        synchronized (this) {
+            mayHaveHappened |= failure.mayHaveHappened();
+            worst = failure.orWorse(mayHaveHappened);
+            setback = worst;
+            isOver |= !isWorthAnotherTry || deadlines.isOver(since);
+            tryAgain = !isOver;
+        }
+        if (tryAgain) {
+            deadlines.later(this::tryAgain, delay);
+            if (!kind.isChange()) {
+                delay = Math.min(2 * delay, DELAY_NANOS_MAX);
+            }
+        } else {
+            end(worst);
+        }
+    }
+
+    private boolean isWorthAnotherTry(RequestFailure failure) {
+        return switch (failure.category()) {
+            case NO_LEADER, LEADER_CHANGED -> !failure.mayHaveHappened();
+            case LEADER_LOST -> kind != Kind.WRITE;
+            default -> false;
+        };
+    }
+
+    /// Does the reason for the refusal usually end soon?
+    private boolean isPassing(RaftException failure) {
+        return failure instanceof RaftException.NoLeader
+                || (failure instanceof RaftException.ChangeRefused refused
+                        && isPassing(refused.reason()));
+    }
+
+    private boolean isPassing(ChangeRefusal reason) {
+        return switch (reason) {
+            case ChangeRefusal.NotLeader(var leader) -> leader == null;
+            case ChangeRefusal.MovedOn _ -> kind == Kind.MEMBERSHIP_CHANGE;
+            case ChangeRefusal.NotReady _,
+                    ChangeRefusal.InProgress _,
+                    ChangeRefusal.TooManyUnaltered _,
+                    ChangeRefusal.Transferring _ ->
+                    true;
+            default -> false;
+        };
+    }
+
+    @Override
+    public long since() {
+        return since;
+    }
+
+    @Override
+    public void expire() {
+        RequestFailure failure;
+        synchronized (this) {
+            isOver = true;
+            if (setback == null && System.nanoTime() - awaitsRetryUntil < 0) {
+                return;
+            }
+            failure = setback != null ? setback : timeout();
+        }
+        end(failure);
+    }
+
+    private RequestFailure timeout() {
+        return new RequestFailure(
+                FailureCategory.TIMED_OUT,
+                "no quorum answered in time",
+                kind == Kind.READ ? Outcome.NOT_DONE : Outcome.UNKNOWN);
+    }
+
+    private void end(RequestFailure failure) {
+        deadlines.remove(this);
+        answer.completeExceptionally(explanation.apply(failure));
+    }
+}

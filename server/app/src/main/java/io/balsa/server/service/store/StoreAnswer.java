@@ -1,0 +1,61 @@
+package io.balsa.server.service.store;
+
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.KvResult.AuthResult;
+import io.balsa.kv.store.KvResult.CompactResult;
+import io.balsa.kv.store.KvResult.DeleteResult;
+import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.kv.store.KvResult.PutResult;
+import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.KvResult.Rejected;
+import io.balsa.kv.store.KvResult.SettingResult;
+import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.raft.core.EntryId;
+
+import java.util.List;
+
+/// The result of a request that the store has executed.
+///
+/// @param at the entry of a write; for a read, its term with index 0
+/// @param result never [KvResult.Rejected], which is a [RequestFailure]
+public record StoreAnswer(EntryId at, KvResult result) {
+    private static final int SMALL_BYTES_MAX = 64 << 10;
+
+    /// Encoding a key-value or a result takes about as long as copying so many bytes.
+    private static final int PART_BYTES = 400;
+
+    /// The term of the leader that decided it.
+    public long term() {
+        return at.term();
+    }
+
+    /// Is it encoded so quickly that the apply thread or an event loop can do it?
+    public boolean isSmall() {
+        return cost(result) <= SMALL_BYTES_MAX;
+    }
+
+    private static long cost(KvResult result) {
+        return PART_BYTES
+                + switch (result) {
+                    case RangeResult range -> cost(range.pairs());
+                    case DeleteResult delete -> cost(delete.previous());
+                    case TxnResult txn -> txn.results().stream().mapToLong(StoreAnswer::cost).sum();
+                    case PutResult(_, var previous) -> previous == null ? 0 : previous.bytes();
+                    case AuthResult _,
+                            CompactResult _,
+                            LeaseResult _,
+                            SettingResult _,
+                            Rejected _ ->
+                            0;
+                };
+    }
+
+    private static long cost(List<KeyValue> pairs) {
+        var cost = (long) PART_BYTES * pairs.size();
+        for (var i = 0; i < pairs.size() && cost <= SMALL_BYTES_MAX; i++) {
+            cost += pairs.get(i).bytes();
+        }
+        return cost;
+    }
+}

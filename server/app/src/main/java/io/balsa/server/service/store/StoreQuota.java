@@ -1,0 +1,71 @@
+package io.balsa.server.service.store;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.kv.store.Command.SetQuota;
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.node.Consistency;
+
+import java.util.concurrent.ScheduledExecutorService;
+
+/// On the leader: puts its quota into the log, unless the store has the same. A store that never
+/// had one gets it when it comes near it.
+public final class StoreQuota {
+    private static final long PERIOD_MILLIS = 100;
+
+    /// More than clients can write in a period.
+    private static final long NEAR_BYTES = 64L << 20;
+
+    private final ReplicatedStore store;
+    private final long bytes;
+    private final ScheduledExecutorService clock;
+
+    // Only used by tasks of the clock.
+    private boolean isBusy;
+    private long comparedAt = -1;
+
+    private StoreQuota(ReplicatedStore store, long bytes, ScheduledExecutorService clock) {
+        this.store = store;
+        this.bytes = bytes;
+        this.clock = clock;
+    }
+
+    /// Starts the checks, which end when the clock stops.
+    ///
+    /// @param bytes the quota of this member: see [KvStore#isFull]
+    public static void start(ReplicatedStore store, long bytes, ScheduledExecutorService clock) {
+        var quota = new StoreQuota(store, bytes, clock);
+        var _ =
+                clock.scheduleWithFixedDelay(
+                        quota::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+    }
+
+    private void look() {
+        var state = store.state();
+        var applied = state.appliedIndex();
+        if (isBusy || applied == comparedAt || !state.member().equals(state.leader())) {
+            return;
+        }
+        isBusy = true;
+        var _ =
+                store.ask(this::needsQuota, Consistency.LOCAL)
+                        .thenCompose(needsQuota ->
+                                needsQuota
+                                        ? store.executeInTerm(new SetQuota(bytes), state.term())
+                                        : completedFuture(null))
+                        .whenCompleteAsync((_, failure) -> onEnd(applied, failure == null), clock);
+    }
+
+    private boolean needsQuota(KvStore store) {
+        return store.quota() != bytes
+                && (store.quota() != 0 || store.sizeBytes() + NEAR_BYTES >= bytes);
+    }
+
+    private void onEnd(long applied, boolean isDone) {
+        isBusy = false;
+        if (isDone) {
+            comparedAt = applied;
+        }
+    }
+}

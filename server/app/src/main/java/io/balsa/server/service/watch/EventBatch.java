@@ -1,0 +1,122 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.server.service.watch.WatchOptions.Filter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// Events that are sent together. All watches of the same keys share them, so they are encoded
+/// once.
+public final class EventBatch {
+    /// Up to this size, the events become one array, which the responses to all watches share.
+    private static final int JOINED_BYTES_MAX = 1 << 20;
+
+    private final List<WatchEvent> events;
+    private @Nullable Form plain;
+    private @Nullable Form withPrevious;
+
+    /// @param events at least one, ordered by revision
+    EventBatch(List<WatchEvent> events) {
+        this.events = events;
+    }
+
+    public List<WatchEvent> events() {
+        return events;
+    }
+
+    /// The events for a watch, or null if it wants none of them.
+    ///
+    /// @param next the first revision that the watch has not seen
+    @Nullable EventBatch select(long next, Filter filter) {
+        if (filter == Filter.NOTHING && events.getFirst().revision() >= next) {
+            return this;
+        }
+        var selected =
+                events.stream()
+                        .filter(event -> event.revision() >= next && filter.passes(event.change()))
+                        .toList();
+        return selected.isEmpty() ? null : new EventBatch(selected);
+    }
+
+    /// About how large the largest revision is for clients.
+    ///
+    /// @param previous with what the keys were before
+    long revisionBytesMax(boolean previous) {
+        return form(previous).revisionBytesMax;
+    }
+
+    /// Encodes the next event, so that [#encoded] need not encode all at once.
+    ///
+    /// @param previous with what the keys were before
+    /// @return whether some are left
+    boolean encodeNext(boolean previous) {
+        var form = form(previous);
+        if (form.encodedEvents < events.size()) {
+            events.get(form.encodedEvents++).encoded(previous);
+        }
+        return form.encodedEvents < events.size();
+    }
+
+    /// The events as clients get them, one after the other. Nobody may change these bytes.
+    ///
+    /// @param previous with what the keys were before
+    public List<byte[]> encoded(boolean previous) {
+        return form(previous).encoded();
+    }
+
+    private Form form(boolean previous) {
+        var form = previous ? withPrevious : plain;
+        if (form == null) {
+            form = new Form(previous);
+            if (previous) {
+                withPrevious = form;
+            } else {
+                plain = form;
+            }
+        }
+        return form;
+    }
+
+    /// The events with what the keys were before, or without.
+    private final class Form {
+        final long revisionBytesMax;
+        int encodedEvents;
+        private final boolean previous;
+        private @Nullable List<byte[]> encoded;
+
+        Form(boolean previous) {
+            this.previous = previous;
+            var max = 0L;
+            var revision = 0L;
+            var bytes = 0L;
+            for (var event : events) {
+                if (event.revision() != revision) {
+                    revision = event.revision();
+                    bytes = 0;
+                }
+                bytes += event.bytes(previous);
+                max = Math.max(max, bytes);
+            }
+            this.revisionBytesMax = max;
+        }
+
+        List<byte[]> encoded() {
+            if (encoded == null && events.size() == 1) {
+                encoded = List.of(events.getFirst().encoded(previous));
+            } else if (encoded == null) {
+                var parts = events.stream().map(event -> event.encoded(previous)).toList();
+                var bytes = parts.stream().mapToLong(part -> part.length).sum();
+                encoded = bytes > JOINED_BYTES_MAX ? parts : List.of(join(parts, (int) bytes));
+            }
+            return encoded;
+        }
+    }
+
+    private static byte[] join(List<byte[]> parts, int bytes) {
+        var joined = ByteBuffer.allocate(bytes);
+        parts.forEach(joined::put);
+        return joined.array();
+    }
+}

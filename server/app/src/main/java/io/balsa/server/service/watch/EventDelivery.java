@@ -1,0 +1,154 @@
+package io.balsa.server.service.watch;
+
+import static io.balsa.server.service.watch.Jobs.once;
+
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.RevisionChanges;
+import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Sends some consecutive revisions to one group of watches, in small steps.
+///
+/// It first collects the events that some watch wants, and sorts them by key. Then it visits each
+/// watched key or range that has events once, and cuts these out of the sorted list. So it needs
+/// memory for the events and for one batch, however many ranges contain them.
+final class EventDelivery {
+    /// About how many bytes it sends to all watches of the group. A client that is ready has room
+    /// for as much, so the watches of its stream stay together, and can share what is read and
+    /// encoded. A revision is never split.
+    private static final long BYTES_MAX = 768 << 10;
+
+    /// Receives the events of a watch.
+    interface Receiver {
+        /// May remove this watch from the group, but no other.
+        ///
+        /// @param revision the last revision of the delivery
+        void send(Watcher watcher, EventBatch events, long revision);
+    }
+
+    private final WatcherGroup group;
+    private final List<RevisionChanges> revisions;
+    private final EventEncoder encoder;
+    private final Receiver receiver;
+    private final Jobs jobs;
+
+    /// In the order of the log while they are collected, then in the order of their keys.
+    private final List<WatchEvent> events = new ArrayList<>();
+
+    private long bytes;
+    private int revisionIndex;
+    private int changeIndex;
+
+    /// The first event of the key that is being visited.
+    private int keyIndex;
+
+    private @Nullable KeyRange lastRange;
+
+    /// The last batch, and where it was cut out: overlapping ranges often have the same events.
+    private @Nullable EventBatch batch;
+
+    private int batchFrom;
+    private int batchEnd;
+
+    /// @param revisions at least one, beginning with the group's next
+    EventDelivery(
+            WatcherGroup group,
+            List<RevisionChanges> revisions,
+            EventEncoder encoder,
+            Receiver receiver,
+            Jobs jobs) {
+        this.group = group;
+        this.revisions = revisions;
+        this.encoder = encoder;
+        this.receiver = receiver;
+        this.jobs = jobs;
+    }
+
+    void start() {
+        jobs.start(
+                this::collect,
+                once(() -> events.sort(Comparator.comparing(WatchEvent::key))),
+                this::visit,
+                once(() -> group.next = lastRevision() + 1));
+    }
+
+    private long lastRevision() {
+        return revisions.get(revisionIndex - 1).revision();
+    }
+
+    private boolean collect() {
+        var changes = revisions.get(revisionIndex).list();
+        var event = new WatchEvent(changes.get(changeIndex++), events.size(), encoder);
+        var size = event.bytes(false);
+        // Over the limit, counting the watches would be too slow, and is of no use.
+        var watchers = bytes >= BYTES_MAX ? 1 : group.count(event.key(), BYTES_MAX / size + 1);
+        if (watchers > 0) {
+            events.add(event);
+            bytes += size * watchers;
+        }
+        if (changeIndex < changes.size()) {
+            return true;
+        }
+        changeIndex = 0;
+        return ++revisionIndex < revisions.size() && bytes < BYTES_MAX;
+    }
+
+    /// Serves the next range that contains the current key, or else the watches of the key itself.
+    /// Ranges are sorted by their first key, so each is found at the first event that it contains.
+    private boolean visit() {
+        if (keyIndex == events.size()) {
+            return false;
+        }
+        var key = events.get(keyIndex).key();
+        var range = group.nextRange(key, lastRange);
+        if (range != null) {
+            lastRange = range.keys();
+            send(range.value(), endOf(range.keys()));
+            return true;
+        }
+        var end = keyIndex + 1;
+        while (end < events.size() && events.get(end).key().equals(key)) {
+            end++;
+        }
+        var watchers = group.ofKey(key);
+        if (watchers != null) {
+            send(watchers, end);
+        }
+        keyIndex = end;
+        return true;
+    }
+
+    /// The first event after a range that contains the current key.
+    private int endOf(KeyRange range) {
+        var low = keyIndex + 1;
+        var high = events.size();
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (range.contains(events.get(middle).key())) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private void send(WatcherList watchers, int end) {
+        var cut = batch;
+        if (cut == null || batchFrom != keyIndex || batchEnd != end) {
+            var some = new ArrayList<>(events.subList(keyIndex, end));
+            some.sort(Comparator.comparingInt(WatchEvent::position));
+            cut = new EventBatch(some);
+            batch = cut;
+            batchFrom = keyIndex;
+            batchEnd = end;
+        }
+        var shared = cut;
+        jobs.start(watchers.forEach(watcher -> receiver.send(watcher, shared, lastRevision())));
+    }
+}

@@ -1,0 +1,90 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.CompactedRevisionException;
+import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// The owners that wait for changes. It reads the log once for all of them, so a change costs
+/// nothing for an owner that watches other keys.
+///
+/// An owner is indexed by a single range that spans all its watches. So no owner can make this
+/// shared search expensive.
+final class IdleOwners {
+    /// About how many changes one step reads.
+    private static final int STEP_CHANGES = 64;
+
+    private final KeyChangeLog log;
+    private final Consumer<WatchOwner> onChange;
+    private final RangeTree<Set<WatchOwner>> byKeys = new RangeTree<>();
+    private final Map<WatchOwner, KeyRange> keysOf = new HashMap<>();
+
+    /// No idle owner has a change to send before this revision.
+    private long next;
+
+    /// @param onChange receives an owner that is no longer idle
+    IdleOwners(KeyChangeLog log, Consumer<WatchOwner> onChange) {
+        this.log = log;
+        this.onChange = onChange;
+    }
+
+    boolean isEmpty() {
+        return keysOf.isEmpty();
+    }
+
+    /// Adds an owner that has sent all changes.
+    void add(WatchOwner owner, KeyRange keys) {
+        var first = owner.dispatcher.revision() + 1;
+        next = isEmpty() ? first : Math.min(next, first);
+        keysOf.put(owner, keys);
+        byKeys.computeIfAbsent(keys, LinkedHashSet::new).add(owner);
+    }
+
+    /// Removes an owner if it is idle, and moves it past the changes that did not concern it.
+    void remove(WatchOwner owner) {
+        var keys = keysOf.remove(owner);
+        if (keys != null) {
+            byKeys.removeIf(keys, owners -> owners.remove(owner) && owners.isEmpty());
+            owner.dispatcher.skipTo(next);
+        }
+    }
+
+    boolean hasWork() {
+        return !isEmpty() && next <= log.lastRevision();
+    }
+
+    /// Reads the next changes, and wakes the owners that they may concern.
+    void step() {
+        try {
+            var last = log.lastRevision();
+            var revisions = log.since(next, STEP_CHANGES);
+            if (revisions.isEmpty()) { // The first revision has no changes.
+                next = Math.max(next, last + 1);
+            }
+            for (var changes : revisions) {
+                changes.list().forEach(change -> wake(change.key()));
+                next = changes.revision() + 1;
+            }
+        } catch (CompactedRevisionException _) {
+            List.copyOf(keysOf.keySet()).forEach(this::wake);
+        }
+    }
+
+    private void wake(Bytes key) {
+        for (var found = byKeys.next(key, null); found != null; found = byKeys.next(key, null)) {
+            List.copyOf(found.value()).forEach(this::wake);
+        }
+    }
+
+    private void wake(WatchOwner owner) {
+        remove(owner);
+        onChange.accept(owner);
+    }
+}

@@ -1,0 +1,83 @@
+package io.balsa.server.service.watch;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Predicate;
+
+/// The owners that have work, with the one that has recently used the least time first.
+///
+/// Each owner has a token bucket, stored as one number: the time at which its work is paid for.
+/// Work moves that time forward, and an owner whose time lies in the future has to wait.
+final class OwnerQueue {
+    /// How long an owner is served before the next one is chosen.
+    static final long SLICE_NANOS = 500_000;
+
+    /// The most that one slice is charged. What takes longer is a pause of the JVM or of the
+    /// thread, which is not the owner's fault.
+    private static final long CHARGE_NANOS_MAX = 4 * SLICE_NANOS;
+
+    /// About what a request costs outside the hub: the event loop reads it, and sends its response.
+    private static final long REQUEST_NANOS = 150_000;
+
+    /// The most credit that an idle owner saves up.
+    private static final long CREDIT_NANOS_MAX = 100_000_000;
+
+    private final Queue<WatchOwner> owners =
+            new PriorityQueue<>(
+                    (one, other) -> Long.signum(one.paidUntilNanos - other.paidUntilNanos));
+    private final int price;
+    private final Predicate<WatchOwner> hasCompetitors;
+
+    /// @param price an owner with competitors gets one part in so many of the time
+    OwnerQueue(int price, Predicate<WatchOwner> hasCompetitors) {
+        this.price = price;
+        this.hasCompetitors = hasCompetitors;
+    }
+
+    /// Gives a new owner credit for one slice. With more, it would pay to close all streams and
+    /// start again.
+    void welcome(WatchOwner owner, long now) {
+        owner.paidUntilNanos = now - price * SLICE_NANOS;
+    }
+
+    /// Adds an owner that is not in the queue.
+    void add(WatchOwner owner, long now) {
+        if (now - owner.paidUntilNanos > CREDIT_NANOS_MAX) {
+            owner.paidUntilNanos = now - CREDIT_NANOS_MAX;
+        }
+        owner.isQueued = true;
+        owners.add(owner);
+    }
+
+    /// Removes the next owner, or returns null if none may be served now.
+    @Nullable WatchOwner poll(long now) {
+        if (nanosToNext(now) > 0) {
+            return null;
+        }
+        var owner = owners.remove();
+        owner.isQueued = false;
+        return owner;
+    }
+
+    /// The time until an owner may be served.
+    long nanosToNext(long now) {
+        var first = owners.peek();
+        if (first == null) {
+            return Long.MAX_VALUE;
+        }
+        var debt = first.paidUntilNanos - now;
+        return debt > 0 && hasCompetitors.test(first) ? debt : 0;
+    }
+
+    /// Charges an owner that is not in the queue for the slice that has just ended.
+    void charge(WatchOwner owner, long start, long now) {
+        owner.paidUntilNanos += price * Math.min(now - start, CHARGE_NANOS_MAX);
+        owner.paidUntilNanos += (price - 1L) * owner.unpaidRequests * REQUEST_NANOS;
+        owner.unpaidRequests = 0;
+        if (owner.paidUntilNanos - now > 0 && !hasCompetitors.test(owner)) {
+            owner.paidUntilNanos = now;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.balsa.server.service.watch;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// The times of the regular progress reports. A random part spreads the reports of streams that
+/// were opened together.
+final class ProgressSchedule {
+    private final long intervalNanos;
+    private final SplittableRandom random = new SplittableRandom();
+    private final TreeMap<Long, WatchStream> streams = new TreeMap<>();
+    private final Map<WatchStream, Long> times = new HashMap<>();
+
+    ProgressSchedule(long intervalNanos) {
+        this.intervalNanos = intervalNanos;
+    }
+
+    /// @param now of `System.nanoTime`
+    void add(WatchStream stream, long now) {
+        var time = now + intervalNanos + random.nextLong(intervalNanos / 10 + 1);
+        while (streams.putIfAbsent(time, stream) != null) {
+            time++;
+        }
+        times.put(stream, time);
+    }
+
+    void remove(WatchStream stream) {
+        var time = times.remove(stream);
+        if (time != null) {
+            streams.remove(time);
+        }
+    }
+
+    /// The time until the next report.
+    long nanosToNext(long now) {
+        return streams.isEmpty() ? intervalNanos : Math.max(1, streams.firstKey() - now);
+    }
+
+    /// Calls `action` for the streams whose reports are due.
+    void run(long now, Consumer<WatchStream> action) {
+        while (!streams.isEmpty() && streams.firstKey() <= now) {
+            var stream = streams.firstEntry().getValue();
+            remove(stream);
+            add(stream, now);
+            action.accept(stream);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.balsa.server.service.watch;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// Counts watches, and refuses those over the [WatchLimits].
+///
+/// An owner may never hold more memory than remains free. So one owner gets up to half, and leaves
+/// at least as much to the others as it has taken.
+final class WatchBudget {
+    private record Connection(Object owner, Object connection) {}
+
+    private final WatchLimits limits;
+    private final Map<Object, Long> bytesOfOwners = new HashMap<>();
+    private final Map<Connection, Integer> ofConnections = new HashMap<>();
+    private long bytes;
+    private long watches;
+
+    WatchBudget(WatchLimits limits) {
+        this.limits = limits;
+    }
+
+    long watches() {
+        return watches;
+    }
+
+    /// Does any other owner have a watch?
+    boolean hasOthersThan(Object owner) {
+        return bytesOfOwners.size() > (bytesOfOwners.containsKey(owner) ? 1 : 0);
+    }
+
+    /// Counts one more watch. Returns an error if there is no room, otherwise null.
+    @Nullable String add(Object owner, Object connection, WatchOptions options) {
+        var more = Watcher.bytes(options);
+        var held = bytesOfOwners.getOrDefault(owner, 0L) + more;
+        if (held > limits.heapBytesMax() - bytes - more) {
+            return "balsa: the watches of this client would use more than its share of %d bytes"
+                            .formatted(limits.heapBytesMax())
+                    + " (limits.watch_heap_percent): cancel some, or use another member";
+        }
+        var key = new Connection(owner, connection);
+        var others = ofConnections.getOrDefault(key, 0);
+        if (others >= limits.connectionWatchesMax()) {
+            return "balsa: this connection has %d watches, and may not have more".formatted(others)
+                    + " (limits.watches_per_connection_max)";
+        }
+        ofConnections.put(key, others + 1);
+        bytesOfOwners.put(owner, held);
+        bytes += more;
+        watches++;
+        return null;
+    }
+
+    void remove(Object owner, Object connection, WatchOptions options) {
+        var less = Watcher.bytes(options);
+        ofConnections.computeIfPresent(
+                new Connection(owner, connection), (_, count) -> count == 1 ? null : count - 1);
+        bytesOfOwners.computeIfPresent(owner, (_, held) -> held == less ? null : held - less);
+        bytes -= less;
+        watches--;
+    }
+}

@@ -1,0 +1,46 @@
+package io.balsa.server.service.watch;
+
+/// Receives the events of a [WatchStream]. All calls come from the hub's thread, one at a time, and
+/// must not block.
+public interface WatchClient {
+    /// Can the client receive more events? After false, call [WatchStream#resume] when it can.
+    /// Until then it gets no events, and none are kept for it: the changes are in the log.
+    boolean isReady();
+
+    /// A watch was created. Its events follow.
+    ///
+    /// @param revision of the store
+    void onCreated(long watchId, long revision);
+
+    /// A watch was refused.
+    ///
+    /// @param revision of the store
+    void onRefused(String reason, long revision);
+
+    /// Receives the next events of a watch: all events of one or more revisions.
+    ///
+    /// @param revision the watch has now sent everything up to this revision
+    void onEvents(Watcher watcher, EventBatch events, long revision);
+
+    /// A watch has sent everything up to `revision`.
+    ///
+    /// @param watchId or [WatchStream#ALL] for every watch of the stream
+    void onProgress(long watchId, long revision);
+
+    /// A watch has ended.
+    ///
+    /// @param reason empty when the client wanted it
+    /// @param revision of the store
+    void onCancelled(long watchId, String reason, long revision);
+
+    /// A watch has ended because its next changes are compacted.
+    ///
+    /// @param compactedRevision the first revision that a watch can start at
+    void onCompacted(long watchId, long compactedRevision);
+
+    /// The last request is handled. The client may send the next one.
+    void onRequestDone();
+
+    /// The member stops.
+    void onStopped();
+}

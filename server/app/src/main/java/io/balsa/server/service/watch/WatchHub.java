@@ -1,0 +1,331 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Problem;
+import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/// Sends the changes of this member's store to all watches.
+///
+/// **Guarantees.** A watch gets every change of its keys once and in order, or ends with a reason.
+/// A revision is never split. Progress is reported only up to a revision whose events were sent.
+/// The client's permission is checked before each response with events or progress.
+///
+/// **One source.** Events are read from the store's [KeyChangeLog], and the position of a watch is
+/// its next revision. Nothing is buffered for a watch that is behind, and applying commands never
+/// waits for a client. Nothing is persistent: after a crash, clients create their watches again.
+///
+/// **Threads.** One thread does all the work, and makes all calls to a [WatchClient] until the hub
+/// is closed. Other threads only open streams and queue requests. The apply thread only wakes it.
+///
+/// **Fairness.** Each principal is a [WatchOwner] with its own request queue, index of watches and
+/// position in the log, so it can fall behind without holding anybody back.
+///
+/// - All work is cut into steps ([Jobs]) whose cost does not grow with the number of watches. The
+///   longest ones read, sort or hand over one revision, so the store's limits bound them.
+/// - An owner is served for a slice of half a millisecond. The next slice goes to the owner that
+///   has recently used the least time ([OwnerQueue]).
+/// - On a small machine, an owner's backlog gets a quarter of the thread's time while other owners
+///   have watches, which leaves the CPUs to everybody's writes.
+/// - An owner without work costs nothing until a change falls among its keys ([IdleOwners]).
+/// - No owner holds more memory for watches than remains for the others ([WatchBudget]).
+///
+/// An owner that has a watch is always in exactly one place: being served, in the queue, among the
+/// idle owners, or, if all its watches are paused, waiting for a request.
+public final class WatchHub implements AutoCloseable {
+    /// With more CPUs than this, a busy hub does not slow the other threads down.
+    private static final int SMALL_MACHINE_CPUS = 4;
+
+    /// On a small machine, an owner with competitors gets one part in so many of the time.
+    private static final int SMALL_MACHINE_PRICE = 4;
+
+    /// After a turn with so many revisions, more will follow soon. They are collected for
+    /// [#COLLECT_NANOS], which is less than a write takes under such a load.
+    private static final int BUSY_REVISIONS = 16;
+
+    private static final long COLLECT_NANOS = 2_000_000;
+
+    private final KeyChangeLog log;
+    private final EventEncoder encoder;
+    private final long responseBytesMax;
+    private final LongSupplier clock;
+    private final ConcurrentMap<Object, WatchOwner> owners = new ConcurrentHashMap<>();
+    private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
+
+    /// Owners with new requests.
+    private final Queue<WatchOwner> signalled = new ConcurrentLinkedQueue<>();
+
+    private final Thread thread;
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+
+    /// Must new changes wake the thread?
+    private volatile boolean awaitsChanges;
+
+    private volatile boolean isClosed;
+
+    private volatile WatchStatistics statistics = WatchStatistics.NONE;
+
+    // Only the hub's thread uses the fields below.
+    private final WatchBudget budget;
+    private final OwnerQueue queue;
+    private final IdleOwners idle;
+    private final EncodingCache encodings;
+    private final List<Runnable> lastTasks = new ArrayList<>();
+    private final ProgressSchedule schedule;
+    private long behind;
+    private long events;
+
+    /// Creates a hub without a running thread. Tests call [#turn] themselves.
+    ///
+    /// @param clock like `System.nanoTime`
+    /// @param price see [OwnerQueue]
+    WatchHub(
+            KeyChangeLog log,
+            EventEncoder encoder,
+            WatchLimits limits,
+            LongSupplier clock,
+            int price) {
+        this.log = log;
+        this.encoder = encoder;
+        this.responseBytesMax = limits.responseBytesMax();
+        this.clock = clock;
+        this.budget = new WatchBudget(limits);
+        this.queue = new OwnerQueue(price, owner -> budget.hasOthersThan(owner.principal));
+        this.idle = new IdleOwners(log, owner -> queue.add(owner, clock.getAsLong()));
+        this.encodings = new EncodingCache(encoder);
+        this.schedule = new ProgressSchedule(limits.silenceNanosMax());
+        this.thread = Thread.ofPlatform().daemon().name("watches").unstarted(this::run);
+    }
+
+    /// Starts a hub, which becomes the only listener of the log.
+    public static WatchHub start(KeyChangeLog log, EventEncoder encoder, WatchLimits limits) {
+        var isSmall = Runtime.getRuntime().availableProcessors() <= SMALL_MACHINE_CPUS;
+        var price = isSmall ? SMALL_MACHINE_PRICE : 1;
+        var hub = new WatchHub(log, encoder, limits, System::nanoTime, price);
+        log.listen(hub::onChanges);
+        hub.thread.start();
+        return hub;
+    }
+
+    /// Opens a stream of watches.
+    ///
+    /// @param owner the principal that pays for the stream: equal objects share time and memory
+    /// @param connection identifies the client's connection, because watches are limited for each
+    /// @param objections why the client may not see some keys now, or null. Is called for each
+    ///   response, and must be fast
+    public WatchStream open(
+            WatchClient client,
+            Object owner,
+            Object connection,
+            Function<KeyRange, @Nullable Problem> objections) {
+        var stream =
+                new WatchStream(
+                        this, owners.compute(owner, this::retain), client, connection, objections);
+        streams.add(stream);
+        if (isClosed) {
+            stop(stream);
+        }
+        LockSupport.unpark(thread);
+        return stream;
+    }
+
+    private WatchOwner retain(Object principal, @Nullable WatchOwner known) {
+        var owner = known;
+        if (owner == null) {
+            owner = new WatchOwner(principal, log, this::encode, responseBytesMax);
+            queue.welcome(owner, clock.getAsLong());
+        }
+        owner.streams++;
+        return owner;
+    }
+
+    /// Forgets a stream, and its owner if it has no other. Returns false if that was done before.
+    private boolean release(WatchStream stream) {
+        if (!streams.remove(stream)) {
+            return false;
+        }
+        owners.computeIfPresent(
+                stream.owner().principal, (_, owner) -> --owner.streams == 0 ? null : owner);
+        return true;
+    }
+
+    private byte[] encode(KeyChange change, boolean previous) {
+        return (owners.size() > 1 ? encodings : encoder).encode(change, previous);
+    }
+
+    /// Wakes the thread if some watch waits for changes. Called on the thread that applies
+    /// commands.
+    private void onChanges() {
+        if (awaitsChanges) {
+            awaitsChanges = false;
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /// Completes with the reason if the hub fails. Then no watch gets events any more.
+    public CompletableFuture<Throwable> failure() {
+        return failure.copy();
+    }
+
+    public WatchStatistics statistics() {
+        return statistics;
+    }
+
+    /// Ends all streams, and tells their clients that the member stops.
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try {
+            thread.join();
+            streams.forEach(this::stop);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void stop(WatchStream stream) {
+        if (release(stream)) {
+            stream.onStopped();
+        }
+    }
+
+    /// Queues a request. May be called from any thread.
+    void submit(WatchOwner owner, Job request) {
+        if (isClosed) {
+            return; // Clients of a removed member may come again and again.
+        }
+        owner.submit(request);
+        if (owner.isSignalled.compareAndSet(false, true)) {
+            signalled.add(owner);
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private void run() {
+        try {
+            var before = revision();
+            while (!isClosed) {
+                var revision = revision();
+                turn();
+                rest(revision - before >= BUSY_REVISIONS);
+                before = revision;
+            }
+        } catch (RuntimeException | Error broken) {
+            failure.complete(broken);
+        }
+    }
+
+    /// Finds the owners that have new work, and serves owners for about one slice.
+    void turn() {
+        var start = clock.getAsLong();
+        schedule.run(start, WatchStream::queueProgressReport);
+        var now = start;
+        while (idle.hasWork() && now - start < OwnerQueue.SLICE_NANOS) {
+            idle.step();
+            now = clock.getAsLong();
+        }
+        for (var owner = signalled.poll(); owner != null; owner = signalled.poll()) {
+            owner.isSignalled.set(false);
+            if (!owner.isQueued) {
+                idle.remove(owner);
+                queue.add(owner, now);
+            }
+        }
+        start = now;
+        for (var owner = queue.poll(now); owner != null; ) {
+            now = serve(owner);
+            owner = now - start < OwnerQueue.SLICE_NANOS ? queue.poll(now) : null;
+        }
+        statistics = new WatchStatistics(streams.size(), budget.watches(), behind, events);
+    }
+
+    /// Serves an owner until its round or its slice ends. Returns the time.
+    private long serve(WatchOwner owner) {
+        var start = clock.getAsLong();
+        var hasMore = true;
+        while (hasMore) {
+            hasMore = owner.step() && clock.getAsLong() - start < OwnerQueue.SLICE_NANOS;
+        }
+        lastTasks.forEach(Runnable::run);
+        lastTasks.clear();
+        var now = clock.getAsLong();
+        queue.charge(owner, start, now);
+        var keys = owner.interest();
+        if (owner.hasWork()) {
+            queue.add(owner, now);
+        } else if (keys != null) {
+            idle.add(owner, keys);
+        }
+        return now;
+    }
+
+    /// Waits until there is something to do.
+    private void rest(boolean isBusy) {
+        var now = clock.getAsLong();
+        var nanos = Math.min(queue.nanosToNext(now), schedule.nanosToNext(now));
+        if (nanos == 0) {
+            return;
+        }
+        encodings.clear();
+        var collects = isBusy && !idle.isEmpty();
+        awaitsChanges = !collects && !idle.isEmpty();
+        if (signalled.isEmpty() && !idle.hasWork() && !isClosed) {
+            LockSupport.parkNanos(this, collects ? Math.min(nanos, COLLECT_NANOS) : nanos);
+        }
+        awaitsChanges = false;
+    }
+
+    /// Runs a task at the end of the current slice. Call it on the hub's thread, such as from a
+    /// [WatchClient].
+    public void atEndOfTurn(Runnable task) {
+        lastTasks.add(task);
+    }
+
+    /// The revision of the store.
+    long revision() {
+        return log.lastRevision();
+    }
+
+    WatchBudget budget() {
+        return budget;
+    }
+
+    void remove(WatchStream stream) {
+        release(stream);
+        schedule.remove(stream);
+    }
+
+    /// Starts or stops the regular progress reports of a stream.
+    void schedule(WatchStream stream, boolean isWanted) {
+        if (isWanted) {
+            schedule.add(stream, clock.getAsLong());
+        } else {
+            schedule.remove(stream);
+        }
+    }
+
+    void countEvents(int more) {
+        events += more;
+    }
+
+    void countBehind(int more) {
+        behind += more;
+    }
+}

@@ -1,0 +1,111 @@
+package io.balsa.server.service.watch;
+
+import static io.balsa.server.service.watch.Jobs.once;
+
+import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.WatchEvent.EventEncoder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashSet;
+import java.util.Queue;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The requests and watches of one principal, on all its streams.
+///
+/// Its work goes in rounds: handle requests, send the next changes, report progress. A round can be
+/// suspended after any step, and takes as many time slices as it needs.
+final class WatchOwner {
+    /// The most requests to handle before the next changes are sent.
+    private static final int REQUESTS_PER_ROUND = 1_000;
+
+    final Object principal;
+
+    /// Has the hub been told of new requests?
+    final AtomicBoolean isSignalled = new AtomicBoolean();
+
+    /// Its open streams. Changed only while the hub's map of owners locks its entry.
+    int streams;
+
+    private final Queue<Job> requests = new ConcurrentLinkedQueue<>();
+
+    // Only the hub's thread uses the fields below.
+    final Jobs jobs = new Jobs();
+    final EventDispatcher dispatcher;
+
+    /// The time at which it has paid for all its work: see [OwnerQueue].
+    long paidUntilNanos;
+
+    boolean isQueued;
+
+    /// The requests that it has not been charged for.
+    int unpaidRequests;
+
+    private final SequencedSet<WatchStream> awaitingProgress = new LinkedHashSet<>();
+    private int requestsLeft;
+    private int streamsLeft;
+
+    WatchOwner(Object principal, KeyChangeLog log, EventEncoder encoder, long responseBytesMax) {
+        this.principal = principal;
+        this.dispatcher = new EventDispatcher(log, encoder, responseBytesMax, jobs);
+    }
+
+    /// Queues a request. May be called from any thread.
+    void submit(Job request) {
+        requests.add(request);
+    }
+
+    /// Does the next step of the current round, or of a new one.
+    ///
+    /// @return false if that was the end of the round
+    boolean step() {
+        if (jobs.isEmpty()) {
+            requestsLeft = REQUESTS_PER_ROUND;
+            jobs.start(
+                    this::startRequest,
+                    once(dispatcher::startRound),
+                    once(() -> streamsLeft = awaitingProgress.size()),
+                    this::reportProgress);
+        }
+        jobs.step();
+        return !jobs.isEmpty();
+    }
+
+    private boolean startRequest() {
+        var request = requestsLeft-- > 0 ? requests.poll() : null;
+        if (request != null) {
+            unpaidRequests++;
+            jobs.start(request);
+        }
+        return request != null;
+    }
+
+    private boolean reportProgress() {
+        if (streamsLeft-- == 0 || awaitingProgress.isEmpty()) {
+            return false;
+        }
+        var stream = awaitingProgress.removeFirst();
+        if (!stream.answerProgress(dispatcher.revision())) {
+            awaitingProgress.add(stream);
+        }
+        return true;
+    }
+
+    /// Reports the progress of a stream as soon as its watches have sent everything.
+    void awaitProgress(WatchStream stream) {
+        awaitingProgress.add(stream);
+    }
+
+    boolean hasWork() {
+        return !jobs.isEmpty() || !requests.isEmpty() || !dispatcher.isDone();
+    }
+
+    /// The keys whose changes may give it work, or null if there are none.
+    @Nullable KeyRange interest() {
+        return awaitingProgress.isEmpty() ? dispatcher.span() : KeyRange.ALL;
+    }
+}

@@ -1,0 +1,351 @@
+package io.balsa.server.service.watch;
+
+import static io.balsa.server.service.watch.Jobs.once;
+
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Problem;
+import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.Watcher.State;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashSet;
+import java.util.NavigableMap;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// The watches on one stream of a client. Public methods may be called from any thread. The hub's
+/// thread executes them in the same order.
+public final class WatchStream {
+    /// The id that stands for all watches of a stream.
+    public static final long ALL = -1;
+
+    /// The most watches of a stream that catch up at the same time. With more, most events would be
+    /// read for nothing, because the client cannot receive them all.
+    private static final int CATCHING_UP_MAX = 256;
+
+    private final WatchHub hub;
+    private final WatchOwner owner;
+    private final WatchClient client;
+    private final Object connection;
+    private final Function<KeyRange, @Nullable Problem> objections;
+
+    /// Has the client called [#close]?
+    private volatile boolean isAbandoned;
+
+    // Only the hub's thread uses the fields below.
+    private final NavigableMap<Long, Watcher> watchers = new TreeMap<>();
+
+    private final SequencedSet<Watcher> paused = new LinkedHashSet<>();
+
+    private int catchingUp;
+    private int behind;
+    private int withProgress;
+    private long nextId;
+    private boolean isClosed;
+    private boolean isReportQueued;
+
+    /// The client asked to be told when all watches have reached this revision; 0 if it did not.
+    private long wantedRevision;
+
+    WatchStream(
+            WatchHub hub,
+            WatchOwner owner,
+            WatchClient client,
+            Object connection,
+            Function<KeyRange, @Nullable Problem> objections) {
+        this.hub = hub;
+        this.owner = owner;
+        this.client = client;
+        this.connection = connection;
+        this.objections = objections;
+    }
+
+    /// Creates a watch.
+    ///
+    /// @param wantedId the id of the watch; 0 for any free id
+    public void create(WatchOptions options, long wantedId) {
+        request(() ->
+                owner.jobs.start(
+                        () -> wantedId == 0 && skipUsedId(), once(() -> begin(options, wantedId))));
+    }
+
+    /// Responds to a request for a watch with a refusal, in order with the other responses.
+    public void refuse(String reason) {
+        request(() -> client.onRefused(reason, hub.revision()));
+    }
+
+    /// Ends a watch. Does nothing if no watch has this id.
+    public void cancel(long id) {
+        request(() -> {
+            var watcher = watchers.get(id);
+            if (watcher != null) {
+                end(watcher);
+                client.onCancelled(id, "", hub.revision());
+            }
+        });
+    }
+
+    /// Tells the client as soon as every watch has sent all changes up to now. If a watch begins
+    /// later, the answer waits until then: an earlier revision would take its client back, for
+    /// example when this member has not yet received what the client has read from another one.
+    public void requestProgress() {
+        request(() -> {
+            wantedRevision = hub.revision();
+            owner.jobs.start(forEachWatcher(this::awaitBeginning));
+            owner.awaitProgress(this);
+        });
+    }
+
+    private void awaitBeginning(Watcher watcher) {
+        wantedRevision = Math.max(wantedRevision, watcher.next - 1);
+    }
+
+    /// Continues after the client was not ready.
+    public void resume() {
+        hub.submit(owner, once(this::catchUp));
+    }
+
+    /// Ends all watches without telling the client.
+    public void close() {
+        isAbandoned = true;
+        hub.submit(owner, once(this::end));
+    }
+
+    private void request(Runnable request) {
+        hub.submit(
+                owner,
+                once(() -> {
+                    if (!isClosed) {
+                        owner.jobs.start(once(request), once(client::onRequestDone));
+                    }
+                }));
+    }
+
+    /// A job that calls `action` for one watch in each step. The action may end watches.
+    private Job forEachWatcher(Consumer<Watcher> action) {
+        return new Job() {
+            private @Nullable Long last;
+
+            @Override
+            public boolean step() {
+                var next = last == null ? watchers.firstEntry() : watchers.higherEntry(last);
+                if (next != null) {
+                    last = next.getKey();
+                    action.accept(next.getValue());
+                }
+                return next != null;
+            }
+        };
+    }
+
+    private void begin(WatchOptions options, long wantedId) {
+        var revision = hub.revision();
+        var problem = problem(options, wantedId);
+        if (problem != null) {
+            client.onRefused(problem, revision);
+            return;
+        }
+        var watcher = new Watcher(wantedId == 0 ? nextId++ : wantedId, this, options);
+        watcher.next = options.startRevision() == 0 ? revision + 1 : options.startRevision();
+        watchers.put(watcher.id(), watcher);
+        if (wantedRevision != 0) {
+            awaitBeginning(watcher);
+        }
+        if (options.progress() && withProgress++ == 0) {
+            hub.schedule(this, true);
+        }
+        client.onCreated(watcher.id(), revision);
+        if (owner.dispatcher.add(watcher)) {
+            enter(watcher, State.UP_TO_DATE);
+        } else {
+            enter(watcher, State.PAUSED);
+            catchUp();
+        }
+    }
+
+    private @Nullable String problem(WatchOptions options, long wantedId) {
+        if (options.startRevision() < 0) {
+            return "etcdserver: mvcc: required revision has been compacted";
+        }
+        if (options.keys().isEmpty()) {
+            return "mvcc: watcher range is empty";
+        }
+        if (wantedId == ALL || (wantedId != 0 && watchers.containsKey(wantedId))) {
+            return "mvcc: duplicate watch ID provided on the WatchStream";
+        }
+        var objection = objection(options.keys());
+        return objection == null
+                ? hub.budget().add(owner.principal, connection, options)
+                : objection;
+    }
+
+    /// Why the client may not see some keys, or null.
+    private @Nullable String objection(KeyRange keys) {
+        var problem = objections.apply(keys);
+        return problem == null ? null : "etcdserver: " + problem.message();
+    }
+
+    /// May the client still see the keys of a watch? If not, the watch ends.
+    boolean isPermitted(Watcher watcher) {
+        var objection = objection(watcher.options().keys());
+        if (objection == null) {
+            return true;
+        }
+        end(watcher);
+        client.onCancelled(watcher.id(), objection, hub.revision());
+        return false;
+    }
+
+    /// Sends events to a watch, if its client may still see them.
+    void send(Watcher watcher, EventBatch events, long revision) {
+        if (isPermitted(watcher)) {
+            client.onEvents(watcher, events, revision);
+            watcher.isQuiet = false;
+            hub.countEvents(events.events().size());
+        }
+    }
+
+    private boolean skipUsedId() {
+        var isUsed = watchers.containsKey(nextId);
+        if (isUsed) {
+            nextId++;
+        }
+        return isUsed;
+    }
+
+    private void end(Watcher watcher) {
+        watchers.remove(watcher.id());
+        owner.dispatcher.remove(watcher);
+        enter(watcher, State.ENDED);
+        hub.budget().remove(owner.principal, connection, watcher.options());
+        if (watcher.options().progress() && --withProgress == 0) {
+            hub.schedule(this, false);
+        }
+        catchUp();
+    }
+
+    /// Ends all watches.
+    private void end() {
+        if (!isClosed) {
+            isClosed = true;
+            owner.jobs.start(forEachWatcher(this::end), once(() -> hub.remove(this)));
+        }
+    }
+
+    /// Tells the client that the member stops, unless it has closed the stream.
+    void onStopped() {
+        if (!isAbandoned) {
+            client.onStopped();
+        }
+    }
+
+    void endAsCompacted(Watcher watcher, long compactedRevision) {
+        end(watcher);
+        client.onCompacted(watcher.id(), compactedRevision);
+    }
+
+    void endAsTooLarge(Watcher watcher, long bytes) {
+        end(watcher);
+        client.onCancelled(
+                watcher.id(),
+                "balsa: one revision changed so much of this that it takes %d bytes to show it"
+                                .formatted(bytes)
+                        + " (limits.answer_bytes_max): read the keys, and watch them from then on",
+                hub.revision());
+    }
+
+    WatchOwner owner() {
+        return owner;
+    }
+
+    WatchClient client() {
+        return client;
+    }
+
+    /// Moves a watch to another state.
+    void enter(Watcher watcher, State state) {
+        count(watcher.state, -1);
+        paused.remove(watcher);
+        watcher.state = state;
+        count(state, 1);
+        if (state == State.PAUSED) {
+            paused.add(watcher);
+        }
+    }
+
+    private void count(State state, int more) {
+        if (state == State.CATCHING_UP) {
+            catchingUp += more;
+        }
+        if (state == State.CATCHING_UP || state == State.PAUSED) {
+            behind += more;
+            hub.countBehind(more);
+        }
+    }
+
+    /// Called when a watch has sent all changes.
+    void onUpToDate(Watcher watcher) {
+        enter(watcher, State.UP_TO_DATE);
+        catchUp();
+    }
+
+    /// Continues paused watches while the client is ready.
+    private void catchUp() {
+        if (isClosed) {
+            return;
+        }
+        while (!paused.isEmpty() && catchingUp < CATCHING_UP_MAX && client.isReady()) {
+            var watcher = paused.getFirst();
+            enter(watcher, State.CATCHING_UP);
+            owner.dispatcher.catchUp(watcher);
+        }
+        if (behind == 0 && wantedRevision != 0) {
+            owner.awaitProgress(this);
+        }
+    }
+
+    /// Tells the client that all of its watches have reached `revision`, if it asked for that.
+    /// Watches that have lost their permission end first.
+    ///
+    /// @return false if the watches have not reached the revision yet
+    boolean answerProgress(long revision) {
+        if (isClosed || wantedRevision == 0 || behind > 0) {
+            return true;
+        }
+        if (revision < wantedRevision) {
+            return false;
+        }
+        wantedRevision = 0;
+        owner.jobs.start(
+                forEachWatcher(this::isPermitted), once(() -> client.onProgress(ALL, revision)));
+        return true;
+    }
+
+    /// Queues a progress report for the watches that asked for it and had no events since the last
+    /// one.
+    void queueProgressReport() {
+        if (!isReportQueued) {
+            isReportQueued = true;
+            hub.submit(
+                    owner,
+                    once(() -> {
+                        isReportQueued = false;
+                        owner.jobs.start(forEachWatcher(this::reportProgress));
+                    }));
+        }
+    }
+
+    private void reportProgress(Watcher watcher) {
+        if (watcher.options().progress()) {
+            var revision = owner.dispatcher.revision();
+            var isThere = watcher.state == State.UP_TO_DATE && watcher.next <= revision + 1;
+            if (isThere && watcher.isQuiet && client.isReady() && isPermitted(watcher)) {
+                client.onProgress(watcher.id(), revision);
+            }
+            watcher.isQuiet = true;
+        }
+    }
+}

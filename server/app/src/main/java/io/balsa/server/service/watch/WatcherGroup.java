@@ -1,0 +1,91 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyRange;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// Watches of one owner that have reached the same revision, indexed by their keys.
+final class WatcherGroup {
+    /// The next revision to read.
+    long next;
+
+    private final SequencedMap<Bytes, WatcherList> ofKeys = new LinkedHashMap<>();
+    private final RangeTree<WatcherList> ofRanges = new RangeTree<>();
+    private int size;
+
+    WatcherGroup(long next) {
+        this.next = next;
+    }
+
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    void add(Watcher watcher) {
+        var keys = watcher.options().keys();
+        if (keys.isSingle()) {
+            ofKeys.computeIfAbsent(keys.key(), _ -> new WatcherList()).add(watcher);
+        } else {
+            ofRanges.computeIfAbsent(keys, WatcherList::new).add(watcher);
+        }
+        watcher.group = this;
+        size++;
+    }
+
+    /// Removes a watch that is in this group, and stores in it the next revision to read.
+    void remove(Watcher watcher) {
+        var keys = watcher.options().keys();
+        if (keys.isSingle()) {
+            ofKeys.computeIfPresent(
+                    keys.key(), (_, list) -> removeEmpties(watcher, list) ? null : list);
+        } else {
+            ofRanges.removeIf(keys, list -> removeEmpties(watcher, list));
+        }
+        watcher.next = Math.max(watcher.next, next);
+        watcher.group = null;
+        size--;
+    }
+
+    /// Removes a watch from its list, and says whether that is empty now.
+    private static boolean removeEmpties(Watcher watcher, WatcherList list) {
+        list.remove(watcher);
+        return list.isEmpty();
+    }
+
+    /// Removes any watch and returns it, or null if there is none.
+    @Nullable Watcher poll() {
+        var list = ofKeys.isEmpty() ? ofRanges.any() : ofKeys.firstEntry().getValue();
+        var watcher = list == null ? null : list.first();
+        if (watcher != null) {
+            remove(watcher);
+        }
+        return watcher;
+    }
+
+    /// The watches of exactly this key.
+    @Nullable WatcherList ofKey(Bytes key) {
+        return ofKeys.isEmpty() ? null : ofKeys.get(key);
+    }
+
+    /// See [RangeTree#next].
+    RangeTree.@Nullable Entry<WatcherList> nextRange(Bytes key, @Nullable KeyRange after) {
+        return ofRanges.next(key, after);
+    }
+
+    /// The number of watches of a key. Stops counting when there are `enough`.
+    long count(Bytes key, long enough) {
+        var ofKey = ofKey(key);
+        var count = new long[] {ofKey == null ? 0 : ofKey.size()};
+        ofRanges.visit(
+                key,
+                list -> {
+                    count[0] += list.size();
+                    return count[0] >= enough;
+                });
+        return count[0];
+    }
+}

@@ -1,0 +1,256 @@
+package io.balsa.server.telemetry.metrics;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.KvStore.Extent;
+import io.balsa.kv.store.LazyResult;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.micrometer.RaftMeters;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.transport.TransportStatistics;
+import io.balsa.server.net.CallCounts;
+import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.RequestListener;
+import io.balsa.server.service.store.RequestListener.Access;
+import io.balsa.server.service.watch.WatchStatistics;
+import io.balsa.tls.Credentials;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/// All meters of one member, with its `node_id`. Created first, then connected to the parts as they
+/// start. Closed with the member.
+public final class ServerMetrics implements AutoCloseable {
+
+    private final PrometheusMeterRegistry registry;
+    private final SnapshotMeters snapshotMeters;
+    private final ProtocolMeters observer;
+    private final StoreMeters storeMeters;
+    private final HttpMeters httpMeters;
+    private final RecentMetrics recent = new RecentMetrics();
+    private final RevisionTimes revisionTimes = new RevisionTimes();
+    private final AtomicReference<Extent> extent = new AtomicReference<>(new Extent(0, 0, 0));
+    private final AtomicReference<ReplicatedStore> store = new AtomicReference<>();
+
+    private final AtomicReference<Supplier<WatchStatistics>> watchStatistics =
+            new AtomicReference<>(() -> new WatchStatistics(0, 0, 0, 0));
+
+    private final AtomicReference<RaftMeters> raftMeters = new AtomicReference<>();
+    private final AtomicReference<EtcdMetrics> etcdMetrics = new AtomicReference<>();
+
+    public ServerMetrics(MemberId member) {
+        registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        registry.config().commonTags("node_id", member.toString());
+        snapshotMeters = new SnapshotMeters(registry);
+        observer = new ProtocolMeters(registry, member, snapshotMeters);
+        storeMeters = new StoreMeters(registry);
+        httpMeters = new HttpMeters(registry);
+        ProcessMemory.bindTo(registry);
+    }
+
+    /// Measures what the member does.
+    public Observer observer() {
+        return observer;
+    }
+
+    /// Measures requests to the store.
+    public RequestListener storeListener() {
+        return storeMeters;
+    }
+
+    /// Measures HTTP answers.
+    public HttpRoutes.Listener http() {
+        return httpMeters;
+    }
+
+    /// Adds the meters of a running member.
+    ///
+    /// @param peers what it exchanges with other members
+    /// @param quotaBytes its quota for the store; 0 for none
+    public void bind(
+            RaftNode<LazyResult> node,
+            ReplicatedStore replicated,
+            Supplier<TransportStatistics> peers,
+            long quotaBytes) {
+        store.set(replicated);
+        var meters = new RaftMeters(node, Tags.empty());
+        meters.bindTo(registry);
+        raftMeters.set(meters);
+        MemberGauges.bind(registry, node, extent::get);
+        var etcd = new EtcdMetrics(node, extent::get, storeMeters::failedWrites, peers, quotaBytes);
+        registry.getPrometheusRegistry().register(etcd);
+        etcdMetrics.set(etcd);
+        bindRecent(node);
+    }
+
+    private void bindRecent(RaftNode<LazyResult> node) {
+        recent.rate(
+                "writes_per_second",
+                () -> storeMeters.successes(Access.WRITE) + storeMeters.successes(Access.DELETE));
+        recent.rate("reads_per_second", () -> storeMeters.successes(Access.READ));
+        recent.percentile("write_p99_ms", () -> stage(node, EntryStage.APPLIED));
+        recent.percentile("disk_write_p99_ms", node::diskWrites);
+        recent.value(
+                "entries_behind", () -> node.state().commitIndex() - node.state().appliedIndex());
+        recent.value("term", () -> node.state().term());
+        recent.value("watches", () -> watches().watches());
+        var runtime = Runtime.getRuntime();
+        recent.value("heap_bytes", () -> runtime.totalMemory() - runtime.freeMemory());
+    }
+
+    /// Remembers measurements of the last hour, and when revisions were made, from now on.
+    ///
+    /// @param clock runs until the member stops
+    public void remember(ScheduledExecutorService clock) {
+        recent.start(clock);
+        revisionTimes.start(store.get(), clock);
+    }
+
+    private static Histogram stage(RaftNode<LazyResult> node, EntryStage stage) {
+        return Objects.requireNonNull(node.stages().get(stage), "every stage is measured");
+    }
+
+    private WatchStatistics watches() {
+        return watchStatistics.get().get();
+    }
+
+    /// What was measured within the last hour.
+    public RecentMetrics recent() {
+        return recent;
+    }
+
+    /// When revisions were made.
+    public RevisionTimes revisionTimes() {
+        return revisionTimes;
+    }
+
+    /// Adds metrics of the gRPC calls of clients.
+    public void bindCalls(CallCounts calls) {
+        registry.getPrometheusRegistry().register(new GrpcMetrics(calls));
+        FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
+                .description("gRPC calls that clients cancelled")
+                .register(registry);
+    }
+
+    /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and
+    /// `watch_events_total`.
+    public void bindWatches(Supplier<WatchStatistics> statistics) {
+        watches("watch_streams", "streams of watches", () -> statistics.get().streams());
+        watches("watch_watchers", "watches of keys", () -> statistics.get().watches());
+        watches(
+                "watch_watchers_behind",
+                "watches that have not shown all changes yet",
+                () -> statistics.get().behind());
+        FunctionCounter.builder("watch_events", statistics, all -> all.get().events())
+                .description("events shown to watches")
+                .register(registry);
+        watchStatistics.set(statistics);
+    }
+
+    private void watches(String name, String what, Supplier<Number> value) {
+        Gauge.builder(name, value).description(what).strongReference(true).register(registry);
+    }
+
+    /// What the newest snapshot consists of, now.
+    public SnapshotState snapshots() {
+        return snapshotMeters.state();
+    }
+
+    /// Adds what the newest snapshot consists of.
+    public void bindSnapshots(Supplier<SnapshotChain> chain) {
+        snapshotMeters.bind(chain);
+    }
+
+    /// Adds `backup_newest_timestamp_seconds`: when the newest backup was made, in seconds since
+    /// 1970; 0 if there is none.
+    public void bindBackups(ScheduledBackups backups) {
+        Gauge.builder("backup_newest_timestamp_seconds", () -> seconds(backups.newest()))
+                .description("when the newest backup was made, in seconds since 1970")
+                .strongReference(true)
+                .register(registry);
+    }
+
+    private static long seconds(@Nullable Instant time) {
+        return time == null ? 0 : time.getEpochSecond();
+    }
+
+    /// Adds `tls_certificate_expiry_seconds` and `tls_authority_expiry_seconds`: when the
+    /// certificate of a port expires, and the first of its trusted authorities, in seconds since
+    /// 1970.
+    ///
+    /// @param port `client` or `peer`
+    public void bindExpiry(String port, Credentials credentials) {
+        bindExpiry(
+                "tls_certificate_expiry_seconds",
+                "when the certificate in use expires, in seconds since 1970",
+                port,
+                credentials::expiry);
+        bindExpiry(
+                "tls_authority_expiry_seconds",
+                "when the first trusted authority expires, in seconds since 1970",
+                port,
+                credentials::authorityExpiry);
+    }
+
+    private void bindExpiry(
+            String name, String what, String port, Supplier<Optional<Instant>> expiry) {
+        Gauge.builder(name, () -> seconds(expiry.get()))
+                .description(what)
+                .tag("port", port)
+                .strongReference(true)
+                .register(registry);
+    }
+
+    private static double seconds(Optional<Instant> moment) {
+        return moment.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
+    }
+
+    /// Measures what only the apply thread can. Never completes exceptionally.
+    public CompletableFuture<Boolean> refresh() {
+        var replicated = store.get();
+        return replicated == null
+                ? completedFuture(false)
+                : replicated
+                        .ask(KvStore::extent, Consistency.LOCAL)
+                        .thenAccept(extent::set)
+                        .handle((_, failure) -> failure == null);
+    }
+
+    /// All metrics in Prometheus' format. Takes milliseconds. Call [#refresh] first.
+    public String scrape() {
+        return ReservedMeterNames.restored(registry.scrape());
+    }
+
+    @Override
+    public void close() {
+        var meters = raftMeters.get();
+        if (meters != null) {
+            meters.close();
+        }
+        var etcd = etcdMetrics.get();
+        if (etcd != null) {
+            etcd.close();
+        }
+        registry.close();
+    }
+}

@@ -1,0 +1,106 @@
+package io.balsa.server.telemetry.metrics;
+
+import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.node.MergePolicy.Trigger;
+import io.balsa.raft.node.metrics.SnapshotMerge;
+import io.balsa.raft.node.metrics.SnapshotMerge.Failure;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/// What the newest snapshot consists of, and how its merges go.
+final class SnapshotMeters {
+    private static final String FAILED = "raft_snapshot_merge_failed";
+    private static final String SUCCESS = "raft_snapshot_merge_success";
+    private static final double MEGABYTE = 1 << 20;
+
+    private final MeterRegistry registry;
+    private final AtomicLong merges = new AtomicLong();
+    private final AtomicLong failedMerges = new AtomicLong();
+    private volatile Supplier<SnapshotChain> chain = () -> SnapshotChain.NONE;
+
+    SnapshotMeters(MeterRegistry registry) {
+        this.registry = registry;
+        for (var trigger : Trigger.values()) {
+            registry.counter(SUCCESS, "trigger", trigger.label());
+            for (var failure : Failure.values()) { // So that the first failure is an increase.
+                registry.counter(FAILED, failed(trigger, 0, failure));
+            }
+        }
+    }
+
+    private static Tags failed(Trigger trigger, int retries, Failure failure) {
+        return labels(trigger, retries, "failed", failure.name());
+    }
+
+    private static Tags labels(Trigger trigger, int retries, String result, String code) {
+        return Tags.of(
+                "trigger",
+                trigger.label(),
+                "retries",
+                Integer.toString(retries),
+                "result",
+                result,
+                "error_code",
+                code);
+    }
+
+    void onMerge(SnapshotMerge merge) {
+        var trigger = merge.trigger();
+        var failure = merge.failure();
+        (failure == null ? merges : failedMerges).incrementAndGet();
+        if (failure == null) {
+            registry.counter(SUCCESS, "trigger", trigger.label()).increment();
+        } else {
+            registry.counter(FAILED, failed(trigger, merge.retries(), failure)).increment();
+        }
+        var labels =
+                failure == null
+                        ? labels(trigger, merge.retries(), "success", "")
+                        : failed(trigger, merge.retries(), failure);
+        Latencies.of(
+                        registry,
+                        "raft_snapshot_merge_duration_ms",
+                        "how long merges of the newest snapshot took",
+                        labels)
+                .record(Latencies.millis(merge.nanos()));
+    }
+
+    SnapshotState state() {
+        return new SnapshotState(chain.get(), merges.get(), failedMerges.get());
+    }
+
+    void bind(Supplier<SnapshotChain> chain) {
+        this.chain = chain;
+        gauge(
+                "raft_snapshot_checkpoint_size_bytes",
+                "the size of the base of the newest snapshot",
+                chain,
+                SnapshotChain::baseBytes);
+        gauge(
+                "raft_snapshot_delta_chain_length",
+                "how many deltas follow that base",
+                chain,
+                SnapshotChain::deltas);
+        gauge(
+                "raft_snapshot_delta_cumulative_mb",
+                "the size of these deltas, in MiB",
+                chain,
+                now -> now.deltaBytes() / MEGABYTE);
+    }
+
+    private void gauge(
+            String name,
+            String what,
+            Supplier<SnapshotChain> chain,
+            ToDoubleFunction<SnapshotChain> value) {
+        Gauge.builder(name, chain, now -> value.applyAsDouble(now.get()))
+                .description(what)
+                .strongReference(true)
+                .register(registry);
+    }
+}

@@ -1,0 +1,64 @@
+package io.balsa.server.telemetry.tracing;
+
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.ContextKey;
+
+import org.jspecify.annotations.Nullable;
+
+/// The spans of one request: `received` for all of it, and `answered` from the group's answer to
+/// the client's.
+final class RequestSpans {
+    private static final ContextKey<RequestSpans> KEY = ContextKey.named("balsa-request");
+
+    private final Tracer tracer;
+    private final Span received;
+    private volatile @Nullable Span answered;
+
+    private RequestSpans(Tracer tracer, Span received) {
+        this.tracer = tracer;
+        this.received = received;
+    }
+
+    /// @param parent the trace context that the client sent
+    /// @param what describes the request in a few words
+    static RequestSpans begin(Tracer tracer, Context parent, String what) {
+        var received =
+                tracer.spanBuilder("received")
+                        .setParent(parent)
+                        .setSpanKind(SpanKind.SERVER)
+                        .setAttribute("balsa.request", what)
+                        .startSpan();
+        return new RequestSpans(tracer, received);
+    }
+
+    /// The context for processing the request.
+    Context context() {
+        return Context.root().with(received).with(KEY, this);
+    }
+
+    static @Nullable RequestSpans of(Context context) {
+        return context.get(KEY);
+    }
+
+    /// The group has answered.
+    void onAnswer() {
+        answered = tracer.spanBuilder("answered").setParent(context()).startSpan();
+    }
+
+    /// The client was answered.
+    ///
+    /// @param failure why the request failed, in a few words; null for success
+    void end(@Nullable String failure) {
+        if (answered != null) {
+            answered.end();
+        }
+        if (failure != null) {
+            received.setStatus(StatusCode.ERROR, failure);
+        }
+        received.end();
+    }
+}

@@ -1,0 +1,8 @@
+/// Traces writes from the client to all members and back, with OpenTelemetry.
+///
+/// Start with [io.balsa.server.telemetry.tracing.Tracing]. docs/operate/tracing.md describes the
+/// spans. Without a configuration for it, none of this is created.
+@NullMarked
+package io.balsa.server.telemetry.tracing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// Traces writes from the client to all members and back, with OpenTelemetry.
-///
-/// Start with [io.balsa.server.tracing.Tracing]. docs/operate/tracing.md describes the spans.
-/// Without a configuration for it, none of this is created.
-@NullMarked
-package io.balsa.server.tracing;
-
-import org.jspecify.annotations.NullMarked;

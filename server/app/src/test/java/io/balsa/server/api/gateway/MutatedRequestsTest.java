@@ -1,0 +1,81 @@
+package io.balsa.server.api.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Message;
+
+import io.balsa.server.net.http.BadRequest;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.etcd.WatchRequest;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/// Whatever JSON a client sends, it is read or refused. `-Dmutations.seconds=3600` goes on for an
+/// hour.
+class MutatedRequestsTest {
+    private static final long SECONDS = Long.getLong("mutations.seconds", 1);
+
+    private static final Map<Message, String> REQUESTS =
+            Map.of(
+                    TxnRequest.getDefaultInstance(),
+                    """
+                    {"compare":[{"key":"YQ==","target":"VERSION","result":"EQUAL","version":"0"}],
+                     "success":[{"requestPut":{"key":"YQ==","value":"Yg==","lease":"7"}}],
+                     "failure":[{"request_range":{"key":"YQ==","limit":1,"keys_only":true}}]}\
+                    """,
+                    WatchRequest.getDefaultInstance(),
+                    """
+                    {"create_request":{"key":"AA==","range_end":"AA==","filters":["NOPUT"]}}
+                    {"progress_request":{}} {"cancel_request":{"watch_id":"9"}}\
+                    """,
+                    LeaseGrantRequest.getDefaultInstance(),
+                    "{\"TTL\":60,\"ID\":\"7\"}");
+
+    private static final String[] PIECES = {
+        "{", "}", "[", "]", ",", ":", "\"", "null", "true", "-1", "1e999", "\\u0000", "é", " ", "{}"
+    };
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    private String mutated(String sound) {
+        var text = new StringBuilder(sound);
+        for (var i = random.nextInt(1, 4); i > 0; i--) {
+            var from = random.nextInt(text.length());
+            var to = Math.min(text.length(), from + random.nextInt(random.nextBoolean() ? 3 : 30));
+            var piece =
+                    random.nextInt(4) == 0
+                            ? text.substring(from, to).repeat(random.nextInt(1, 50))
+                            : PIECES[random.nextInt(PIECES.length)];
+            text.replace(from, to, piece);
+        }
+        return text.toString();
+    }
+
+    @Test
+    void areReadOrRefused() throws Exception {
+        for (var request : REQUESTS.entrySet()) {
+            assertThat(read(request.getValue(), request.getKey())).as(request.getValue()).isTrue();
+            var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+            var refused = 0;
+            while (System.nanoTime() < end || refused < 100) {
+                refused += read(mutated(request.getValue()), request.getKey()) ? 0 : 1;
+            }
+        }
+    }
+
+    private static boolean read(String json, Message prototype) {
+        try {
+            return !RequestReader.read(ByteBuffer.wrap(json.getBytes(UTF_8)), prototype).isEmpty();
+        } catch (BadRequest told) {
+            return false;
+        }
+    }
+}

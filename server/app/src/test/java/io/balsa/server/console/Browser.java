@@ -1,0 +1,42 @@
+package io.balsa.server.console;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.net.URI;
+import java.util.Optional;
+
+/// A [Chromium] for all tests of a class. Where none is installed, the tests are skipped.
+final class Browser implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    private Optional<Chromium> chromium = Optional.empty();
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws Exception {
+        chromium = Chromium.start();
+        assumeTrue(
+                chromium.isPresent(),
+                "there is no Chromium here to try the console with: install Debian's chromium");
+    }
+
+    /// See [Chromium#open].
+    BrowserPage open(URI target) throws Exception {
+        return chromium.orElseThrow().open(target);
+    }
+
+    /// Pages that nobody looks at would go on and take time from the next test.
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        chromium.orElseThrow().closePages();
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws Exception {
+        if (chromium.isPresent()) {
+            chromium.get().close();
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.balsa.server.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// A real Chromium without a window. It finds no host but this machine.
+final class Chromium implements AutoCloseable {
+    static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private static final List<String> NAMES =
+            List.of("chromium", "chromium-browser", "google-chrome");
+    private static final String ADDRESS = "DevTools listening on ";
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final List<String> tabs = new ArrayList<>();
+    private final Path profile;
+    private final Process process;
+    private final URI address;
+
+    /// Starts the one that is installed, if there is one.
+    static Optional<Chromium> start() throws IOException {
+        var program = program();
+        return program.isEmpty() ? Optional.empty() : Optional.of(new Chromium(program.get()));
+    }
+
+    private Chromium(Path program) throws IOException {
+        profile = Files.createTempDirectory("balsa-browser-");
+        process =
+                new ProcessBuilder(
+                                program.toString(),
+                                "--headless=new",
+                                "--no-sandbox", // Tests may run as root.
+                                "--disable-gpu",
+                                "--disable-dev-shm-usage",
+                                "--disable-background-networking",
+                                "--disable-component-update",
+                                "--disable-extensions",
+                                "--no-first-run",
+                                "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
+                                "--remote-debugging-port=0",
+                                "--user-data-dir=" + profile,
+                                "about:blank")
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+        var output = process.errorReader();
+        var line = output.readLine();
+        while (line != null && !line.startsWith(ADDRESS)) {
+            line = output.readLine();
+        }
+        if (line == null) {
+            throw new IOException("Chromium has ended at once");
+        }
+        address = URI.create(line.substring(ADDRESS.length()).replaceFirst("^ws:", "http:"));
+        Thread.startVirtualThread(() -> output.lines().forEach(_ -> {}));
+    }
+
+    private static Optional<Path> program() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /// Opens a page in a tab of its own, in a session that shares nothing with other pages.
+    BrowserPage open(URI target) throws Exception {
+        JsonNode tab = JSON.readTree(command("PUT", "/json/new?about:blank"));
+        tabs.add(tab.get("id").asText());
+        var page = new BrowserPage(http, URI.create(tab.get("webSocketDebuggerUrl").asText()));
+        page.go(target);
+        return page;
+    }
+
+    private String command(String method, String path) throws Exception {
+        var request =
+                HttpRequest.newBuilder(address.resolve(path))
+                        .method(method, BodyPublishers.noBody())
+                        .build();
+        return http.send(request, BodyHandlers.ofString()).body();
+    }
+
+    /// Closes all pages.
+    void closePages() throws Exception {
+        for (var tab : tabs) {
+            command("GET", "/json/close/" + tab);
+        }
+        tabs.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly().onExit().orTimeout(30, TimeUnit.SECONDS).join();
+        http.shutdownNow();
+        delete(profile);
+    }
+
+    /// Parts of the browser may still be writing when it has ended.
+    private static void delete(Path folder) throws IOException {
+        try (var paths = Files.walk(folder)) {
+            paths.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+        } catch (java.io.UncheckedIOException _) {
+            // The system deletes temporary files in time.
+        }
+    }
+}

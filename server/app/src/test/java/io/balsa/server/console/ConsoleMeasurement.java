@@ -1,0 +1,188 @@
+package io.balsa.server.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// What the console costs: see `benchmarks/console.sh`, which starts a member for it.
+final class ConsoleMeasurement {
+    private static final int ROUNDS = 15;
+    private static final int MAX_ROUNDS = 30;
+
+    /// People look at members that have run for a while.
+    private static final int WARM_UP_ROUNDS = 25;
+
+    /// An overview repeats its questions about members and their health after this time.
+    private static final int CPU_SECONDS = 15;
+
+    private static final int KEYS_AT_ONCE = 1_000;
+
+    /// When the sentence on the health of the cluster was painted, in milliseconds since the page
+    /// was asked for.
+    private static final String PAINTED =
+            """
+            await new Promise(done => new PerformanceObserver(list =>
+                done(Math.round(list.getEntries()[0].renderTime)))
+                .observe({type: 'element', buffered: true}))
+            """;
+
+    private final URI member;
+    private final BrowserPage page;
+
+    private ConsoleMeasurement(URI member, BrowserPage page) {
+        this.member = member;
+        this.page = page;
+    }
+
+    /// Measures a member that leads a group of its own.
+    ///
+    /// @param arguments the address of a member, the id of its process, and how many keys to search
+    public static void main(String[] arguments) throws Exception {
+        var member = URI.create(arguments[0]);
+        var process = ProcessHandle.of(Long.parseLong(arguments[1])).orElseThrow();
+        try (var chromium = Chromium.start().orElseThrow()) {
+            var page = chromium.open(member.resolve("/console/"));
+            page.awaitText("The cluster works");
+            var measurement = new ConsoleMeasurement(member, page);
+            measurement.warmUp();
+            measurement.paint("first visit", true);
+            measurement.paint("later visits", false);
+            measurement.processor(process);
+            measurement.search(Integer.parseInt(arguments[2]));
+        }
+    }
+
+    private void warmUp() throws Exception {
+        for (var round = 0; round < WARM_UP_ROUNDS; round++) {
+            leave();
+            page.forgetFiles();
+            page.go(member.resolve("/console/"));
+            page.evaluate(PAINTED);
+        }
+    }
+
+    /// Rounds in which the host of a virtual machine took processor time from it do not count.
+    private void paint(String name, boolean isFirst) throws Exception {
+        var times = new ArrayList<Integer>();
+        for (var round = 0; round < MAX_ROUNDS && times.size() < ROUNDS; round++) {
+            leave();
+            if (isFirst) {
+                page.forgetFiles();
+            }
+            var stolen = stolen();
+            page.go(member.resolve("/console/"));
+            var time = page.evaluate(PAINTED).asInt();
+            if (stolen() == stolen) {
+                times.add(time);
+            }
+        }
+        Collections.sort(times);
+        System.out.println(
+                times.isEmpty()
+                        ? "health is shown, %s: the host was too busy to tell".formatted(name)
+                        : "health is shown, %s: %d ms (%d to %d, %d rounds)"
+                                .formatted(
+                                        name,
+                                        times.get(times.size() / 2),
+                                        times.getFirst(),
+                                        times.getLast(),
+                                        times.size()));
+    }
+
+    private static long stolen() throws IOException {
+        try (var lines = Files.lines(Path.of("/proc/stat"))) {
+            return Long.parseLong(lines.findFirst().orElseThrow().split(" +", -1)[8]);
+        }
+    }
+
+    private void leave() throws Exception {
+        page.go(member.resolve("/health"));
+        page.awaitText("status");
+    }
+
+    /// Open and closed in turns, because Java uses less the longer it runs.
+    private void processor(ProcessHandle process) throws Exception {
+        page.go(member.resolve("/console/"));
+        pause(CPU_SECONDS);
+        var open = 0.0;
+        var closed = 0.0;
+        for (var isOpen : new boolean[] {true, false, false, true}) {
+            leave();
+            if (isOpen) {
+                page.go(member.resolve("/console/"));
+            }
+            pause(2); // Loading the page is not part of it.
+            var used = used(process) / 2;
+            open += isOpen ? used : 0;
+            closed += isOpen ? 0 : used;
+        }
+        System.out.println(
+                "processor of the member: %.2f %% of a core with an open overview, %.2f %% without"
+                        .formatted(open, closed));
+    }
+
+    /// Percent of a core.
+    private static double used(ProcessHandle process) {
+        var before = process.info().totalCpuDuration().orElseThrow();
+        pause(CPU_SECONDS);
+        var used = process.info().totalCpuDuration().orElseThrow().minus(before);
+        return 100.0 * used.toMillis() / Duration.ofSeconds(CPU_SECONDS).toMillis();
+    }
+
+    private static void pause(int seconds) {
+        var end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        while (System.nanoTime() < end) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+    }
+
+    private void search(int keys) throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            for (var first = 0; first < keys; first += KEYS_AT_ONCE) {
+                var request = HttpRequest.newBuilder(member.resolve("/v3/kv/txn"));
+                var body = BodyPublishers.ofString(puts(first));
+                http.send(request.POST(body).build(), BodyHandlers.discarding());
+            }
+        }
+        for (var where : new String[] {"", "&values=1"}) {
+            leave();
+            var start = System.nanoTime();
+            page.go(member.resolve("/console/#/keys?find=no-such-text" + where));
+            page.awaitText("0 keys were found.");
+            page.await("!text().includes('Looked at')");
+            System.out.println(
+                    "a search in %,d keys%s: %d ms"
+                            .formatted(
+                                    keys,
+                                    where.isEmpty() ? "" : " and their values",
+                                    Duration.ofNanos(System.nanoTime() - start).toMillis()));
+        }
+    }
+
+    private static String puts(int first) {
+        return IntStream.range(first, first + KEYS_AT_ONCE)
+                .mapToObj(i -> base64("folder-%d/key-%d".formatted(i % 1000, i)))
+                .map(key ->
+                        "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"
+                                .formatted(key, base64("a value of some length ".repeat(4))))
+                .collect(Collectors.joining(",", "{\"success\":[", "]}"));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,61 @@
+package io.balsa.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The page's table of translations, beside the sentences in its code.
+class ConsoleWordsTest {
+    private static final Path FOLDER = Path.of("src/main/resources/io/balsa/server/console");
+    private static final String TEXT = "'((?:[^'\\\\\\n]|\\\\.)*)'";
+
+    private static Set<String> found(String pattern, String text) {
+        var found = new TreeSet<String>();
+        Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .forEach(match -> {
+                    for (var group = 1; group <= match.groupCount(); group++) {
+                        found.add(match.group(group));
+                    }
+                });
+        return found;
+    }
+
+    private static String sources() throws IOException {
+        var sources = new StringBuilder();
+        for (var name : ConsoleRoutes.OWN_FILES) {
+            if (name.endsWith(".js") && !name.equals("chinese.js")) {
+                sources.append(Files.readString(FOLDER.resolve(name)));
+            }
+        }
+        return sources.toString();
+    }
+
+    @Test
+    void saysEverythingInChineseToo() throws Exception {
+        var sources = sources();
+        var translated =
+                found(
+                        "(?m)^    %s: ".formatted(TEXT),
+                        Files.readString(FOLDER.resolve("chinese.js")));
+        var said = found("\\bt\\(\\s*" + TEXT, sources);
+        said.addAll(found("(?s)\\bmany\\([^;]*?%s,\\s*%s".formatted(TEXT, TEXT), sources));
+
+        assertThat(translated).containsAll(said);
+        assertThat(
+                        translated.stream()
+                                .filter(text -> !sources.contains("'%s'".formatted(text)))
+                                .collect(Collectors.toList()))
+                .as("not said any more")
+                .isEmpty();
+    }
+}

@@ -1,0 +1,39 @@
+package io.balsa.server.console;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.Server;
+import io.balsa.server.TestMembers;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.util.Map;
+
+/// One member for all tests of a class, because each start takes time. So each test has keys of its
+/// own.
+final class OneMember implements BeforeAllCallback, AfterAllCallback {
+    private final TestMembers members = new TestMembers();
+    private final Map<String, String> settings;
+    private @Nullable Server server;
+
+    OneMember(Map<String, String> settings) {
+        this.settings = settings;
+    }
+
+    Server server() {
+        return requireNonNull(server);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws Exception {
+        server = members.alone(settings);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws Exception {
+        members.afterEach(context);
+    }
+}

@@ -1,0 +1,156 @@
+package io.balsa.server.net;
+
+import static io.balsa.server.net.PortFixture.echo;
+import static io.balsa.server.net.PortFixture.uri;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.net.http.HttpRequest.BodyPublishers.noBody;
+import static java.net.http.HttpRequest.BodyPublishers.ofString;
+import static java.net.http.HttpResponse.BodyHandlers;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+class ClientPortTest {
+    @RegisterExtension final PortFixture fixture = new PortFixture();
+
+    @Test
+    void answersGrpcAndHttpOnOnePort() throws Exception {
+        var port = fixture.port(echo());
+        var get = java.net.http.HttpRequest.newBuilder(uri(port, "/healthz")).build();
+
+        var viaHttp = fixture.http().send(get, BodyHandlers.ofString());
+        var viaGrpc = EchoService.say(fixture.grpc(port), "hello");
+
+        assertThat(viaHttp.statusCode()).isEqualTo(200);
+        assertThat(viaHttp.body()).isEqualTo("/healthz");
+        assertThat(viaGrpc).isEqualTo("hello");
+    }
+
+    @Test
+    void handsTheBodyToTheHandlerAndItsAnswerBack() throws Exception {
+        var port = fixture.port(echo());
+        var body = "balsa ".repeat(10_000);
+        var post = java.net.http.HttpRequest.newBuilder(uri(port, "/kv/a")).POST(ofString(body));
+
+        var answer = fixture.http().send(post.build(), BodyHandlers.ofString());
+
+        assertThat(answer.body()).isEqualTo(body);
+        assertThat(answer.headers().firstValue("content-type"))
+                .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain"));
+    }
+
+    @Test
+    void letsAnyThreadCompleteAnAnswer() throws Exception {
+        var port =
+                fixture.port(
+                        _ -> CompletableFuture.supplyAsync(() -> HttpResponse.text(200, "later")));
+        var get = java.net.http.HttpRequest.newBuilder(uri(port, "/")).build();
+
+        assertThat(fixture.http().send(get, BodyHandlers.ofString()).body()).isEqualTo("later");
+    }
+
+    @Test
+    void answersHeadWithTheLengthAndNoBody() throws Exception {
+        var port = fixture.port(echo());
+        var head =
+                java.net.http.HttpRequest.newBuilder(uri(port, "/kv/key"))
+                        .method("HEAD", noBody())
+                        .build();
+
+        var answer = fixture.http().send(head, BodyHandlers.ofString());
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.headers().firstValueAsLong("content-length"))
+                .hasValue("/kv/key".length());
+        assertThat(answer.body()).isEmpty();
+    }
+
+    @Test
+    void hidesAHandlersFailureBehind500() throws Exception {
+        var http = fixture.http();
+        List<HttpHandler> broken =
+                List.of(
+                        _ -> {
+                            throw new IllegalStateException("secret");
+                        },
+                        _ -> CompletableFuture.failedStage(new IllegalStateException("secret")),
+                        _ ->
+                                CompletableFuture.completedStage(
+                                        HttpResponse.text(200, "").with("bad\nname", "")));
+        for (var handler : broken) {
+            var port = fixture.port(handler);
+            var get = java.net.http.HttpRequest.newBuilder(uri(port, "/")).build();
+
+            var answer = http.send(get, BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).isEqualTo(500);
+            assertThat(answer.body()).contains("internal error").doesNotContain("secret");
+        }
+    }
+
+    @Test
+    void refusesAGrpcMessageOverTheLimit() throws Exception {
+        var limits = ClientPortLimits.defaults().withGrpcMessageBytesMax(1_000);
+        var channel = fixture.grpc(fixture.port(echo(), limits));
+
+        assertThat(EchoService.say(channel, "x".repeat(1_000))).hasSize(1_000);
+        assertThatThrownBy(() -> EchoService.say(channel, "x".repeat(1_001)))
+                .isInstanceOfSatisfying(
+                        StatusRuntimeException.class,
+                        refused ->
+                                assertThat(refused.getStatus().getCode())
+                                        .isEqualTo(Status.Code.INVALID_ARGUMENT))
+                .hasMessageContaining("request is too large: a message may have 1000 bytes")
+                .hasMessageContaining("limits.request_bytes_max");
+    }
+
+    /// gRPC judges pings by a clock that a test cannot set, so this looks at the limit alone.
+    @Test
+    void leavesRoomForDelaysOfPingsThatAreSentEveryFiveSeconds() {
+        var afterALatePing = Duration.ofSeconds(5).minusSeconds(3);
+
+        assertThat(Duration.ofNanos(ClientPort.KEEP_ALIVE_NANOS_MIN)).isLessThan(afterALatePing);
+    }
+
+    @Test
+    void endsTheConnectionOfAClientThatPingsWithoutAPause() throws Exception {
+        var out = new ByteArrayOutputStream();
+        var frames = Http2Frames.begin(out);
+        for (var ping = 0; ping < 10; ping++) {
+            frames.write(Http2Frames.PING, 0, new byte[Long.BYTES]);
+        }
+        try (var socket = fixture.socket(fixture.port(echo()))) {
+            out.writeTo(socket.getOutputStream());
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
+                    .contains("too_many_pings");
+        }
+    }
+
+    @Test
+    void saysWhichAddressItCannotListenOn() throws Exception {
+        var port = fixture.port(echo());
+
+        assertThatThrownBy(() ->
+                        ClientPort.open(
+                                port.address(), List.of(), echo(), ClientPortLimits.defaults()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("cannot listen for clients on")
+                .hasMessageContaining(String.valueOf(port.address().getPort()));
+    }
+}

@@ -1,0 +1,153 @@
+package io.balsa.server.net;
+
+import static io.grpc.stub.ServerCalls.asyncBidiStreamingCall;
+import static io.grpc.stub.ServerCalls.asyncUnaryCall;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.grpc.BindableService;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// A gRPC service that says what it is told, without a protocol buffer in sight.
+final class EchoService implements BindableService {
+    static final MethodDescriptor<String, String> ONCE = method("Once", MethodType.UNARY);
+
+    /// Forgets the words, and never answers.
+    static final MethodDescriptor<String, String> NEVER = method("Never", MethodType.UNARY);
+
+    static final MethodDescriptor<String, String> FOREVER =
+            method("Forever", MethodType.BIDI_STREAMING);
+
+    /// The same, for which [PortFixture#BY_TOKEN] uses the reserve.
+    static final MethodDescriptor<String, String> RENEW =
+            method("Renew", MethodType.BIDI_STREAMING);
+
+    /// Echoes each message with [MessageBatches], as watches do.
+    static final MethodDescriptor<String, String> BATCHES =
+            method("Batches", MethodType.BIDI_STREAMING);
+
+    /// Calls of [#NEVER] that stay open.
+    final AtomicInteger forgotten = new AtomicInteger();
+
+    private final CompletableFuture<?> turn;
+
+    EchoService() {
+        this(CompletableFuture.completedFuture(null));
+    }
+
+    /// @param turn calls are answered once it has come
+    EchoService(CompletableFuture<?> turn) {
+        this.turn = turn;
+    }
+
+    /// Says `words` to the service behind `channel` and returns the answer.
+    static String say(Channel channel, String words) {
+        return ClientCalls.blockingUnaryCall(channel, ONCE, CallOptions.DEFAULT, words);
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        return ServerServiceDefinition.builder("test.Echo")
+                .addMethod(ONCE, asyncUnaryCall(this::answer))
+                .addMethod(NEVER, asyncUnaryCall(this::forget))
+                .addMethod(FOREVER, asyncBidiStreamingCall(Answers::new))
+                .addMethod(RENEW, asyncBidiStreamingCall(Answers::new))
+                .addMethod(BATCHES, (call, _) -> batches(call))
+                .build();
+    }
+
+    private static ServerCall.Listener<String> batches(ServerCall<String, String> call) {
+        var batches = requireNonNull(MessageBatches.of(call, () -> {}));
+        call.sendHeaders(new Metadata());
+        call.request(Integer.MAX_VALUE);
+        return new ServerCall.Listener<>() {
+            @Override
+            public void onMessage(String words) {
+                batches.add(List.of(words.getBytes(UTF_8)));
+                batches.send();
+            }
+
+            @Override
+            public void onHalfClose() {
+                batches.close(Status.OK);
+            }
+        };
+    }
+
+    private void forget(String words, StreamObserver<String> client) {
+        ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
+        if (RequestMemory.KEY.get().stayOpen(0)) {
+            forgotten.incrementAndGet();
+        } else {
+            client.onError(Status.RESOURCE_EXHAUSTED.asException());
+        }
+    }
+
+    private void answer(String words, StreamObserver<String> client) {
+        ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
+        var _ =
+                turn.thenRunAsync(
+                        () -> {
+                            client.onNext(words);
+                            client.onCompleted();
+                        },
+                        Thread::startVirtualThread);
+    }
+
+    private record Answers(StreamObserver<String> client) implements StreamObserver<String> {
+        @Override
+        public void onNext(String words) {
+            client.onNext(words);
+        }
+
+        @Override
+        public void onError(Throwable gone) {}
+
+        @Override
+        public void onCompleted() {
+            client.onCompleted();
+        }
+    }
+
+    private static MethodDescriptor<String, String> method(String name, MethodType type) {
+        return MethodDescriptor.newBuilder(new Text(), new Text())
+                .setType(type)
+                .setFullMethodName("test.Echo/" + name)
+                .build();
+    }
+
+    private static final class Text implements MethodDescriptor.Marshaller<String> {
+        @Override
+        public InputStream stream(String text) {
+            return new ByteArrayInputStream(text.getBytes(UTF_8));
+        }
+
+        @Override
+        public String parse(InputStream bytes) {
+            try {
+                return new String(bytes.readAllBytes(), UTF_8);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+}

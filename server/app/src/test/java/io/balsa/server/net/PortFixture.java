@@ -1,0 +1,141 @@
+package io.balsa.server.net;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.balsa.raft.http.RequestDecoder;
+import io.balsa.server.net.CallClassifier.Classification;
+import io.balsa.server.net.CallClassifier.Reserve;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.grpc.BindableService;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// A client port on any free port, with clients that are closed when the test ends.
+final class PortFixture implements AfterEachCallback {
+    private static final int SOCKET_MILLIS_MAX = 60_000;
+
+    /// The token is the owner, and clients without one are untrusted. Endpoints that end in `Renew`
+    /// or `Probe` use the reserves.
+    static final CallClassifier BY_TOKEN =
+            (endpoint, credentials) -> {
+                var token = credentials.token();
+                var other = endpoint.endsWith("Probe") ? Reserve.PROBE : Reserve.NONE;
+                var reserve = endpoint.endsWith("Renew") ? Reserve.RENEWAL : other;
+                return new Classification(token == null ? "" : token, token != null, reserve);
+            };
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    ClientPort port(HttpHandler handler) throws IOException {
+        return port(handler, ClientPortLimits.defaults());
+    }
+
+    ClientPort port(HttpHandler handler, ClientPortLimits limits) throws IOException {
+        return port(new EchoService(), handler, limits);
+    }
+
+    ClientPort port(EchoService service, HttpHandler handler, ClientPortLimits limits)
+            throws IOException {
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return keep(ClientPort.open(any, List.of(service), handler, limits));
+    }
+
+    /// A port that takes the owner from the token.
+    ClientPort portByToken(BindableService service, HttpHandler handler, ClientPortLimits limits)
+            throws IOException {
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var handlers = new ClientPort.Handlers(List.of(service), handler);
+        return keep(ClientPort.open(List.of(any), handlers, limits, BY_TOKEN, null));
+    }
+
+    /// An HTTP/1.1 connection without a socket, whose clock stands still.
+    static EmbeddedChannel embedded(
+            HttpHandler handler, ClientPortLimits limits, ClientConnection.Shared shared) {
+        var channel = new EmbeddedChannel();
+        channel.freezeTime();
+        var client = new ClientConnection(channel, shared);
+        var decoder = new RequestDecoder(limits.httpHeadBytesMax());
+        var connection = new Http11Connection(handler, limits, client, decoder, null);
+        channel.pipeline().addLast(decoder, new HttpResponseEncoder(), connection);
+        return channel;
+    }
+
+    /// Answers with the body, or with the path if there is none.
+    static HttpHandler echo() {
+        return request -> {
+            var body = request.body();
+            return completedStage(
+                    body.hasRemaining()
+                            ? HttpResponse.of(200, "text/plain", body)
+                            : HttpResponse.text(200, request.target().path()));
+        };
+    }
+
+    HttpClient http() {
+        return keep(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+    }
+
+    static URI uri(ClientPort port, String target) {
+        return URI.create("http://127.0.0.1:%d%s".formatted(port.address().getPort(), target));
+    }
+
+    ManagedChannel grpc(ClientPort port) {
+        return grpc(port, 1 << 20);
+    }
+
+    /// @param windowBytes what the client accepts on a stream before it has read it
+    ManagedChannel grpc(ClientPort port, int windowBytes) {
+        var channel =
+                NettyChannelBuilder.forAddress(port.address())
+                        .flowControlWindow(windowBytes)
+                        .usePlaintext()
+                        .build();
+        open.push(() -> channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS));
+        return channel;
+    }
+
+    /// A connection without a client library. Reads fail after a minute.
+    Socket socket(ClientPort port) throws IOException {
+        var socket = keep(new Socket(InetAddress.getLoopbackAddress(), port.address().getPort()));
+        socket.setSoTimeout(SOCKET_MILLIS_MAX);
+        return socket;
+    }
+
+    /// Sends `text` on a new connection, and returns everything until the connection is closed.
+    String exchange(ClientPort port, String text) throws IOException {
+        try (var socket = socket(port)) {
+            socket.getOutputStream().write(text.getBytes(ISO_8859_1));
+            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+
+    private <T extends AutoCloseable> T keep(T resource) {
+        open.push(resource);
+        return resource;
+    }
+}

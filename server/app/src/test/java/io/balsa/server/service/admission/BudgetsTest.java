@@ -1,0 +1,40 @@
+package io.balsa.server.service.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+class BudgetsTest {
+    @Test
+    void resultsDoNotPileUpBeforeTheyAreEncoded() {
+        var claimant = new Claimant("owner", "connection", new Cancellation());
+        var allQueued = new CompletableFuture<Void>();
+        var unencoded = new AtomicInteger();
+        try (var timer = Executors.newSingleThreadScheduledExecutor();
+                var budgets = new Budgets(timer, MINUTES.toNanos(1))) {
+            var counts =
+                    Stream.generate(() ->
+                                    budgets.compute(
+                                                    claimant,
+                                                    () -> {
+                                                        allQueued.join();
+                                                        return unencoded.incrementAndGet();
+                                                    })
+                                            .thenCompose(_ ->
+                                                    budgets.encode(
+                                                            claimant, unencoded::getAndDecrement)))
+                            .limit(4L * Workers.CPUS)
+                            .toList();
+            allQueued.complete(null);
+
+            assertThat(counts).allMatch(count -> count.join() <= Workers.CPUS);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.balsa.server.service.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.service.admission.Cancellation;
+import io.balsa.server.service.admission.Claimant;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+class PasswordsTest {
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong now = new AtomicLong();
+    private final Passwords passwords = new Passwords(timer, Long.MAX_VALUE, now::get);
+    private final Claimant here = new Claimant("here", 1, new Cancellation());
+
+    @AfterEach
+    void close() {
+        passwords.close();
+        timer.shutdownNow();
+    }
+
+    @Test
+    void knowsItsOwnHashesAndThoseOfEtcd() {
+        var hash = passwords.hash(here, "secret").join();
+        var others = "$2a$10$KBCwKxOzLha2MUDgW0PjXe5iC0KgerkTIWLGUoONajjj98vdFiyt2";
+
+        assertThat(passwords.hash(here, "secret").join()).isNotEqualTo(hash);
+        assertThat(passwords.check(here, "root", "secret", hash).join()).isTrue();
+        assertThat(passwords.check(here, "root", "Secret", hash).join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", "").join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", others).join()).isTrue();
+        assertThat(passwords.check(here, "root", "Secret", others).join()).isFalse();
+        assertThat(Passwords.isHash(others)).isTrue();
+        assertThat(Passwords.isHash(hash)).isFalse();
+    }
+
+    /// etcd's Go client logs in anew for each watch and each stream that keeps leases alive.
+    @Test
+    void whoHasLoggedInBeforeDoesNotWaitForThoseWhoGuessForOtherUsers() {
+        var ofAnn = loggedIn("ann", "word");
+        var ofRoot = loggedIn("root", "secret");
+
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, ofRoot));
+
+        assertThat(passwords.check(here, "ann", "word", ofAnn)).isCompletedWithValue(true);
+    }
+
+    /// Otherwise a guesser needs no hash: a password that is not accepted at once is wrong.
+    @Test
+    void theRightPasswordIsTreatedLikeAnyOtherWhileSomebodyGuesses() {
+        var hash = loggedIn("root", "secret");
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, hash));
+
+        var right = passwords.check(here, "root", "secret", hash);
+
+        assertThat(right.state()).isNotEqualTo(Future.State.SUCCESS);
+        now.addAndGet(Passwords.SUSPICION_NANOS);
+        assertThat(passwords.check(here, "root", "secret", hash)).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aUserWhosePasswordIsBeingGuessedLogsInFromAnotherConnection() {
+        var hash = loggedIn("root", "secret");
+        IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, hash));
+
+        assertThat(
+                        passwords
+                                .check(
+                                        new Claimant("here", 2, new Cancellation()),
+                                        "root",
+                                        "secret",
+                                        hash)
+                                .join())
+                .isTrue();
+        assertThat(
+                        passwords
+                                .check(
+                                        new Claimant("there", 3, new Cancellation()),
+                                        "root",
+                                        "secret",
+                                        hash)
+                                .join())
+                .isTrue();
+    }
+
+    @Test
+    void aPasswordThatWasRightIsWrongForAnotherHash() {
+        loggedIn("root", "secret");
+        var after = passwords.hash(here, "other").join();
+
+        assertThat(passwords.check(here, "root", "secret", after).join()).isFalse();
+        assertThat(passwords.check(here, "root", "secret", "").join()).isFalse();
+    }
+
+    private void guess(String password, String hash) {
+        var _ = passwords.check(here, "root", password, hash);
+    }
+
+    /// The hash of a password that has been used.
+    private String loggedIn(String user, String password) {
+        var hash = passwords.hash(here, password).join();
+        assertThat(passwords.check(here, user, password, hash).join()).isTrue();
+        now.addAndGet(Passwords.SUSPICION_NANOS);
+        return hash;
+    }
+}

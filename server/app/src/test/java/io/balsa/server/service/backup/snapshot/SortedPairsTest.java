@@ -1,0 +1,63 @@
+package io.balsa.server.service.backup.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.raft.log.DiskFullException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+
+class SortedPairsTest {
+    private static final Comparator<KeyValue> BY_KEY = Comparator.comparing(KeyValue::key);
+
+    @TempDir private Path folder;
+
+    /// Many have the same key, and some values are larger than a buffer.
+    private static List<KeyValue> pairs() {
+        var random = new SplittableRandom(1);
+        var pairs = new ArrayList<KeyValue>();
+        for (var i = 0; i < 200; i++) {
+            var value = new byte[random.nextInt(i % 20 == 0 ? 100_000 : 10)];
+            random.nextBytes(value);
+            var key = Bytes.of("key " + random.nextInt(50));
+            pairs.add(new KeyValue(key, Bytes.owning(value), i, i + 1L, i + 2L, i + 3L, i + 4));
+        }
+        return pairs;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2_000, 200_000, Long.MAX_VALUE})
+    void keepsEqualPairsInTheirOrderHoweverManyFitIntoTheHeap(long heapBytes) throws IOException {
+        var pairs = pairs();
+        try (var sorted =
+                SortedPairs.of(pairs::forEach, BY_KEY, new SortSpace(folder, heapBytes, 0))) {
+            for (var pass = 0; pass < 2; pass++) {
+                var found = new ArrayList<KeyValue>();
+                sorted.forEach(found::add);
+                assertThat(found).isEqualTo(pairs.stream().sorted(BY_KEY).toList());
+            }
+        }
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void failsRatherThanFillTheDisk() {
+        var full = new SortSpace(folder, 1, Long.MAX_VALUE);
+        assertThatThrownBy(() -> SortedPairs.of(pairs()::forEach, BY_KEY, full))
+                .isInstanceOf(DiskFullException.class)
+                .hasMessageContaining(folder.toString());
+        assertThat(folder).isEmptyDirectory();
+    }
+}

@@ -1,0 +1,118 @@
+package io.balsa.server.service.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.core.DiskState;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RaftState.LogState;
+import io.balsa.server.service.store.RequestFailure.Outcome;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+class NotAMemberTest {
+    private static final MemberId ONE = MemberId.of(1);
+    private static final LogState LOG =
+            new LogState(EntryId.NONE, EntryId.NONE, 0, 0, 0, EntryId.NONE);
+
+    private final RequestFailure noLeader =
+            new RequestFailure(FailureCategory.NO_LEADER, "none", Outcome.NOT_DONE);
+    private final RequestFailure timedOut =
+            new RequestFailure(FailureCategory.TIMED_OUT, "late", Outcome.UNKNOWN);
+
+    @Test
+    void aStrangerSaysHowItComesIntoAGroup() {
+        assertThat(NotAMember.explain(noLeader, MembershipStatus.NOT_A_MEMBER))
+                .hasMessageContaining("belongs to no group yet: found one");
+    }
+
+    @Test
+    void aRemovedMemberSendsItsClientsToTheOthersAndStillSaysWhatMayHaveHappened() {
+        var explained = NotAMember.explain(timedOut, MembershipStatus.REMOVED);
+
+        assertThat(explained).hasMessageContaining("was removed from its group: ask another");
+        assertThat(explained.category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(explained.mayHaveHappened()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VOTER", "LEARNER"})
+    void thoseWhoBelongToAGroupSayWhatTheySaid(MembershipStatus membershipStatus) {
+        assertThat(NotAMember.explain(timedOut, membershipStatus)).isSameAs(timedOut);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"NO_LEADER", "TIMED_OUT"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void otherFailuresHaveOtherReasons(FailureCategory category) {
+        var failure = new RequestFailure(category, "so", Outcome.NOT_DONE);
+
+        assertThat(NotAMember.explain(failure, MembershipStatus.NOT_A_MEMBER)).isSameAs(failure);
+    }
+
+    @Test
+    void aStrangerThatHearsALeaderOrKnowsAGroupIsOnItsWayIntoOne() {
+        var group = Membership.ofVoters(new TreeMap<>(Map.of(ONE, "a:1")));
+
+        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, null, Membership.NONE))
+                .contains("belongs to no group yet");
+        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, ONE, Membership.NONE)).isNull();
+        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, null, group)).isNull();
+        assertThat(obstacle(MembershipStatus.LEARNER, null, group)).isNull();
+        assertThat(obstacle(MembershipStatus.VOTER, null, group)).isNull();
+    }
+
+    @Test
+    void aRemovedMemberServesOnOnlyWhileItLeads() {
+        assertThat(obstacle(MembershipStatus.REMOVED, ONE, Membership.NONE))
+                .contains("was removed");
+        assertThat(
+                        NotAMember.obstacle(
+                                state(
+                                        MembershipStatus.REMOVED,
+                                        new Role.Leader(),
+                                        ONE,
+                                        Membership.NONE)))
+                .isNull();
+    }
+
+    private static @Nullable String obstacle(
+            MembershipStatus membershipStatus, @Nullable MemberId leader, Membership known) {
+        return NotAMember.obstacle(
+                state(membershipStatus, new Role.Follower(leader), leader, known));
+    }
+
+    private static RaftState state(
+            MembershipStatus membershipStatus,
+            Role role,
+            @Nullable MemberId leader,
+            Membership known) {
+        var entry = new MembershipEntry(EntryId.NONE, known);
+        return new RaftState(
+                MemberId.of(2),
+                membershipStatus,
+                LogTrust.PROVEN,
+                DiskState.WRITABLE,
+                role,
+                1,
+                leader,
+                LOG,
+                entry,
+                entry,
+                new TreeMap<>(),
+                Long.MAX_VALUE);
+    }
+}

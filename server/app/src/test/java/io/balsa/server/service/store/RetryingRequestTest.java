@@ -1,0 +1,287 @@
+package io.balsa.server.service.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.Problem;
+import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.node.RaftException;
+import io.balsa.server.service.store.RequestFailure.Outcome;
+import io.balsa.server.service.store.RetryingRequest.Kind;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+class RetryingRequestTest {
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    /// For requests that never come to an end: a test has to wait so long.
+    private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private final RaftException noLeader = new RaftException.NoLeader("none");
+    private final RaftException superseded = new RaftException.Superseded("superseded");
+    private final RaftException unknown = new RaftException.OutcomeUnknown("unknown");
+    private final RaftException overloaded = new RaftException.Overloaded("someMax", "full");
+
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final RequestDeadlines patient = new RequestDeadlines(clock, LONG_NANOS);
+    private final RequestDeadlines brief = new RequestDeadlines(clock, SHORT_NANOS);
+
+    @AfterEach
+    void stopTheClock() {
+        clock.shutdownNow();
+    }
+
+    @Test
+    void triesAgainWhatCertainlyDidNotHappen() throws Exception {
+        var answer = request(Kind.WRITE, noLeader, superseded, noLeader);
+
+        assertThat(answer.get(60, TimeUnit.SECONDS)).isEqualTo("done");
+    }
+
+    @Test
+    void neverTriesAWriteAgainThatMayHaveHappened() {
+        var failure = failure(request(Kind.WRITE, noLeader, unknown));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.LEADER_LOST);
+        assertThat(failure.mayHaveHappened()).isTrue();
+    }
+
+    @Test
+    void triesAgainWhatTheStoreRecognises() throws Exception {
+        assertThat(request(Kind.DEDUPLICATED_WRITE, unknown, unknown).get(60, TimeUnit.SECONDS))
+                .isEqualTo("done");
+    }
+
+    @Test
+    void remembersThatAnEarlierTryMayHaveHappened() {
+        var failure = failure(request(Kind.DEDUPLICATED_WRITE, unknown, overloaded));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
+        assertThat(failure.mayHaveHappened()).isTrue();
+    }
+
+    /// Its client would send the write again, in a new session or with a new token.
+    @ParameterizedTest
+    @EnumSource(names = {"SESSION_UNKNOWN", "INVALID_AUTH_TOKEN"})
+    void aRefusedRetryDoesNotSayThatTheEarlierTryWasRefused(Problem problem) {
+        var tries = new ArrayDeque<>(List.of(failed(unknown), completedFuture("refused")));
+        var request =
+                new RetryingRequest<String, String>(
+                        patient,
+                        tries::remove,
+                        (_, answer) -> answer.completeExceptionally(RequestFailure.of(problem)),
+                        Kind.DEDUPLICATED_WRITE,
+                        UnaryOperator.identity());
+
+        assertThat(failure(request.start()).mayHaveHappened()).isTrue();
+    }
+
+    @Test
+    void doesNotInsistWhenThereIsTooMuchToDo() {
+        var failure = failure(request(Kind.READ, overloaded));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
+        assertThat(failure.mayHaveHappened()).isFalse();
+    }
+
+    /// The member itself says so: it knows that no group would answer.
+    @Test
+    void endsAtOnceWhenAnotherTryIsOfNoUse() {
+        var refusal = new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_DONE);
+
+        var failure = failure(start(Kind.READ, () -> CompletableFuture.failedFuture(refusal)));
+
+        assertThat(failure).isSameAs(refusal);
+    }
+
+    @Test
+    void remembersWhatMayHaveHappenedWhenAnotherTryIsOfNoUse() {
+        var refusal = new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_DONE);
+        Queue<Exception> left = new ArrayDeque<>(List.of(unknown, refusal));
+
+        var failure =
+                failure(
+                        start(
+                                Kind.DEDUPLICATED_WRITE,
+                                () -> CompletableFuture.failedFuture(left.remove())));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.mayHaveHappened()).isTrue();
+    }
+
+    @Test
+    void givesUpWithWhatWentWrongLast() {
+        var failure = failure(startBriefly(Kind.WRITE, () -> failed(noLeader)));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.mayHaveHappened()).isFalse();
+    }
+
+    /// Without a leader, a try takes a moment, in which the time may be up.
+    @Test
+    void awaitsTheRefusalOfATryThatHasJustBegun() {
+        var tries = new ArrayDeque<>(List.of(failed(noLeader)));
+        var self = new CompletableFuture<RetryingRequest<String, String>>();
+        self.complete(
+                new RetryingRequest<>(
+                        patient,
+                        () -> {
+                            if (tries.isEmpty()) {
+                                self.join().expire();
+                            }
+                            return requireNonNullElse(tries.poll(), failed(noLeader));
+                        },
+                        (result, answer) -> answer.complete(result),
+                        Kind.WRITE,
+                        UnaryOperator.identity()));
+
+        var failure = failure(self.join().start());
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
+        assertThat(failure.mayHaveHappened()).isFalse();
+    }
+
+    @Test
+    void doesNotKnowWhatBecameOfALaterTryThatHangs() {
+        var tries = new ArrayDeque<>(List.of(failed(noLeader), new CompletableFuture<String>()));
+
+        var failure =
+                failure(
+                        start(
+                                new RequestDeadlines(clock, 5 * SHORT_NANOS),
+                                Kind.WRITE,
+                                tries::remove));
+
+        assertThat(failure.mayHaveHappened()).isEqualTo(tries.isEmpty());
+    }
+
+    @Test
+    void doesNotKnowWhatBecameOfAWriteThatIsStillUnderWay() {
+        var write = failure(startBriefly(Kind.WRITE, CompletableFuture::new));
+        assertThat(write.category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(write.mayHaveHappened()).isTrue();
+
+        var read = failure(startBriefly(Kind.READ, CompletableFuture::new));
+        assertThat(read.mayHaveHappened()).isFalse();
+    }
+
+    @Test
+    void triesAChangeAgainWhileAnotherIsUnderWay() throws Exception {
+        var underWay =
+                new RaftException.ChangeRefused(new ChangeRefusal.InProgress(EntryId.NONE), "wait");
+
+        assertThat(
+                        request(Kind.MEMBERSHIP_CHANGE, underWay, underWay, underWay)
+                                .get(60, TimeUnit.SECONDS))
+                .isEqualTo("done");
+    }
+
+    @Test
+    void neverTriesAChangeAgainThatTheGroupDoesNotWant() {
+        var unwanted = new RaftException.ChangeRefused(new ChangeRefusal.EmptyMembership(), "no");
+
+        var failure = failure(request(Kind.MEMBERSHIP_CHANGE, unwanted));
+
+        assertThat(failure.category()).isEqualTo(FailureCategory.REFUSED);
+    }
+
+    /// A learner may take long to catch up.
+    @Test
+    void letsAChangeLastLongerThanItWouldBeTriedAgain() throws Exception {
+        var late = new CompletableFuture<String>();
+        var answer = startBriefly(Kind.MEMBERSHIP_CHANGE, () -> late);
+        var write = startBriefly(Kind.WRITE, CompletableFuture::new);
+
+        assertThat(failure(write).category()).isEqualTo(FailureCategory.TIMED_OUT);
+        assertThat(answer).isNotDone();
+        late.complete("done");
+        assertThat(answer.get(60, TimeUnit.SECONDS)).isEqualTo("done");
+    }
+
+    /// Its time does not run any more when the group has answered.
+    @Test
+    void failsWhenItsAnswerCannotBeCreated() {
+        var full = new IllegalStateException("no thread is left");
+        var request =
+                new RetryingRequest<String, String>(
+                        patient,
+                        () -> CompletableFuture.completedFuture("done"),
+                        (_, _) -> {
+                            throw full;
+                        },
+                        Kind.READ,
+                        UnaryOperator.identity());
+
+        assertThat(request.start())
+                .failsWithin(60, TimeUnit.SECONDS)
+                .withThrowableThat()
+                .havingCause()
+                .isSameAs(full);
+    }
+
+    /// A request that meets `setbacks`, one after the other, and then is done.
+    private CompletableFuture<String> request(Kind kind, RaftException... setbacks) {
+        Queue<RaftException> left = new ArrayDeque<>(List.of(setbacks));
+        return start(
+                kind,
+                () -> {
+                    var setback = left.poll();
+                    return setback == null
+                            ? CompletableFuture.completedFuture("done")
+                            : failed(setback);
+                });
+    }
+
+    private CompletableFuture<String> start(
+            Kind kind, Supplier<CompletableFuture<String>> attempt) {
+        return start(patient, kind, attempt);
+    }
+
+    private CompletableFuture<String> startBriefly(
+            Kind kind, Supplier<CompletableFuture<String>> attempt) {
+        return start(brief, kind, attempt);
+    }
+
+    private static CompletableFuture<String> start(
+            RequestDeadlines deadlines, Kind kind, Supplier<CompletableFuture<String>> attempt) {
+        return new RetryingRequest<String, String>(
+                        deadlines,
+                        attempt,
+                        (result, answer) -> answer.complete(result),
+                        kind,
+                        UnaryOperator.identity())
+                .start();
+    }
+
+    private static CompletableFuture<String> failed(RaftException setback) {
+        return CompletableFuture.failedFuture(setback);
+    }
+
+    private static RequestFailure failure(CompletableFuture<String> answer) {
+        try {
+            throw new AssertionError("answered " + answer.orTimeout(30, TimeUnit.SECONDS).join());
+        } catch (CompletionException expected) {
+            if (expected.getCause() instanceof RequestFailure failure) {
+                return failure;
+            }
+            throw expected;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.balsa.server.service.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+class EventBatchTest {
+    private int encodings;
+
+    private final EventBatch batch = new EventBatch(List.of(event(5), event(5), event(6)));
+
+    @Test
+    void watchesThatWantEverythingShareTheBatch() {
+        assertThat(batch.select(5, Filter.NOTHING)).isSameAs(batch);
+        batch.encoded(false);
+        batch.encoded(false);
+        assertThat(encodings).isEqualTo(3);
+    }
+
+    @Test
+    void aWatchGetsNothingFromBeforeItsNextRevision() {
+        assertThat(batch.select(6, Filter.NOTHING))
+                .isNotNull()
+                .extracting(EventBatch::events)
+                .isEqualTo(List.of(batch.events().getLast()));
+        assertThat(batch.select(7, Filter.NOTHING)).isNull();
+    }
+
+    @Test
+    void aWatchGetsNothingThatItLeavesOut() {
+        assertThat(batch.select(5, Filter.PUTS)).isNull();
+        assertThat(batch.select(5, Filter.DELETES)).isNotNull();
+    }
+
+    @Test
+    void encodesTheEventsOneAfterTheOther() {
+        assertThat(batch.encoded(false)).containsExactly("5,5,6,".getBytes(StandardCharsets.UTF_8));
+    }
+
+    private WatchEvent event(long revision) {
+        var pair = new KeyValue(Bytes.of("key"), Bytes.of("value"), revision, revision, 1);
+        return new WatchEvent(
+                new KeyChange(pair, null),
+                0,
+                (change, _) -> {
+                    encodings++;
+                    return (change.pair().modRevision() + ",").getBytes(StandardCharsets.UTF_8);
+                });
+    }
+}

@@ -1,0 +1,75 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.RevisionChanges;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/// A log of changes as a store leaves it, and all of them, whatever is compacted.
+final class LoggedChanges {
+    private final KeyChangeLog log = new KeyChangeLog(1, 1);
+    private final List<RevisionChanges> all = new ArrayList<>();
+    private final TreeMap<Bytes, KeyValue> pairs = new TreeMap<>();
+
+    KeyChangeLog log() {
+        return log;
+    }
+
+    List<RevisionChanges> all() {
+        return all;
+    }
+
+    void put(String key, int times) {
+        for (var i = 0; i < times; i++) {
+            put(key);
+        }
+    }
+
+    void put(String text) {
+        var key = Bytes.of(text);
+        var old = pairs.get(key);
+        var revision = log.lastRevision() + 1;
+        var value = Bytes.of("at " + revision);
+        var pair =
+                old == null
+                        ? pair(key, value, revision, revision, 1)
+                        : pair(key, value, old.createRevision(), revision, old.version() + 1);
+        pairs.put(key, pair);
+        append(revision, List.of(new KeyChange(pair, old)));
+    }
+
+    void delete(String key) {
+        delete(KeyRange.of(Bytes.of(key)));
+    }
+
+    /// Deletes what is there of a range, at one revision.
+    void delete(KeyRange range) {
+        var revision = log.lastRevision() + 1;
+        var deleted = pairs.values().stream().filter(pair -> range.contains(pair.key())).toList();
+        if (!deleted.isEmpty()) {
+            deleted.forEach(pair -> pairs.remove(pair.key()));
+            append(revision, deleted.stream().map(old -> deletion(old, revision)).toList());
+        }
+    }
+
+    private static KeyChange deletion(KeyValue old, long revision) {
+        return new KeyChange(pair(old.key(), Bytes.EMPTY, 0, revision, 0), old);
+    }
+
+    private void append(long revision, List<KeyChange> changes) {
+        var each = new RevisionChanges(revision, changes);
+        all.add(each);
+        log.append(each);
+    }
+
+    private static KeyValue pair(
+            Bytes key, Bytes value, long created, long modified, long version) {
+        return new KeyValue(key, value, created, modified, version);
+    }
+}

@@ -1,0 +1,75 @@
+package io.balsa.server.service.watch;
+
+import io.balsa.kv.store.KeyChange;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A client that remembers what it was shown, and takes as much as it is told to.
+final class RecordingClient implements WatchClient {
+    /// What was said that is no event, as text.
+    final List<String> configured = new ArrayList<>();
+
+    private final Map<Long, List<KeyChange>> shown = new HashMap<>();
+
+    /// How many more responses with events it takes.
+    int room = Integer.MAX_VALUE;
+
+    int responses;
+    int requestsDone;
+
+    /// What a watch has shown.
+    List<KeyChange> shown(long watchId) {
+        return shown.getOrDefault(watchId, List.of());
+    }
+
+    @Override
+    public boolean isReady() {
+        return room > 0;
+    }
+
+    @Override
+    public void onCreated(long watchId, long revision) {
+        configured.add("%d created at %d".formatted(watchId, revision));
+    }
+
+    @Override
+    public void onRefused(String reason, long revision) {
+        configured.add("refused: " + reason);
+    }
+
+    @Override
+    public void onEvents(Watcher watcher, EventBatch events, long revision) {
+        room--;
+        responses++;
+        var all = shown.computeIfAbsent(watcher.id(), _ -> new ArrayList<>());
+        events.events().forEach(event -> all.add(event.change()));
+    }
+
+    @Override
+    public void onProgress(long watchId, long revision) {
+        configured.add("%d has come to %d".formatted(watchId, revision));
+    }
+
+    @Override
+    public void onCancelled(long watchId, String reason, long revision) {
+        configured.add("%d cancelled%s".formatted(watchId, reason));
+    }
+
+    @Override
+    public void onCompacted(long watchId, long compactedRevision) {
+        configured.add("%d compacted at %d".formatted(watchId, compactedRevision));
+    }
+
+    @Override
+    public void onRequestDone() {
+        requestsDone++;
+    }
+
+    @Override
+    public void onStopped() {
+        configured.add("stopped");
+    }
+}

@@ -1,0 +1,475 @@
+package io.balsa.server.service.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.KeyChangeLog;
+import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.RevisionChanges;
+import io.balsa.server.TestMembers;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+
+/// The hub on one thread, which the test takes the turns of.
+class WatchHubTest {
+    private final LoggedChanges changes = new LoggedChanges();
+    private final KeyChangeLog log = changes.log();
+    private final WatchHub hub = hub(limits(1 << 20, 1_000));
+    private final RecordingClient client = new RecordingClient();
+    private @Nullable Problem denial;
+    private final WatchStream stream = hub.open(client, "owner", "connection", _ -> denial);
+
+    private WatchHub hub(WatchLimits limits) {
+        return hub(log, limits, 1);
+    }
+
+    /// @param stepNanos how long each step takes
+    private static WatchHub hub(KeyChangeLog log, WatchLimits limits, long stepNanos) {
+        var now = new AtomicLong();
+        return new WatchHub(log, (_, _) -> new byte[0], limits, () -> now.addAndGet(stepNanos), 1);
+    }
+
+    private WeakReference<WatchClient> openForSomebody() {
+        var somebody = new RecordingClient();
+        hub.open(somebody, "somebody", "connection", _ -> null)
+                .create(
+                        new WatchOptions(KeyRange.ALL, 0, Filter.EVERYTHING, false, false, false),
+                        1);
+        return new WeakReference<>(somebody);
+    }
+
+    /// A removed member goes on for days, and clients may try it all the time.
+    @Test
+    void keepsNothingOfClientsThatComeAfterItsEnd() {
+        hub.close();
+
+        var somebody = openForSomebody();
+
+        TestMembers.await(() -> {
+            System.gc();
+            return somebody.get() == null;
+        });
+    }
+
+    @Test
+    void showsWhatHappensAfterNow() {
+        changes.put("a");
+        stream.create(watch("a", 0), 0);
+        settle();
+        changes.put("a");
+        changes.put("b");
+        changes.delete("a");
+        settle();
+
+        assertThat(client.configured).containsExactly("0 created at 2");
+        assertThat(revisions(0)).containsExactly(3L, 5L);
+        var deletion = client.shown(0).getLast();
+        assertThat(deletion.isDelete()).isTrue();
+        assertThat(deletion.previous()).isNotNull();
+    }
+
+    @Test
+    void showsTheChangesSinceARevisionFirst() {
+        changes.put("a", 5_000);
+        stream.create(watch("a", 3), 0);
+        settle();
+        changes.put("a");
+        settle();
+
+        assertThat(revisions(0)).containsExactlyElementsOf(range(3, 5_002));
+        assertThat(client.responses).isLessThan(20);
+    }
+
+    @Test
+    void aWatchFromTheBeginningOfAnEmptyStoreIsUpToDate() {
+        stream.create(watch("a", 1), 0);
+        settle();
+        assertThat(hub.statistics().behind()).isZero();
+        changes.put("a");
+        settle();
+        assertThat(revisions(0)).containsExactly(2L);
+    }
+
+    @Test
+    void endsAWatchThatWouldHaveToShowTooMuchAtOnce() {
+        for (var i = 0; i < 200; i++) {
+            changes.put("a" + i);
+        }
+        stream.create(WatchOptions.of(KeyRange.ALL, 0), 0);
+        stream.create(watch("a1", 0), 0);
+        settle();
+        changes.delete(KeyRange.ALL);
+        settle();
+
+        assertThat(client.configured.getLast())
+                .startsWith("0 cancelled")
+                .contains("limits.answer_bytes_max");
+        assertThat(revisions(1)).containsExactly(202L);
+    }
+
+    @Test
+    void showsNothingBeforeARevisionOfTheFuture() {
+        stream.create(watch("a", 4), 0);
+        changes.put("a", 2);
+        settle();
+        changes.put("a", 3);
+        settle();
+
+        assertThat(revisions(0)).containsExactly(4L, 5L, 6L);
+    }
+
+    @Test
+    void leavesOutWhatTheClientDoesNotWant() {
+        var all = KeyRange.ALL;
+        stream.create(new WatchOptions(all, 0, Filter.PUTS, false, false, false), 1);
+        stream.create(new WatchOptions(all, 0, Filter.DELETES, false, false, false), 2);
+        stream.create(new WatchOptions(all, 0, Filter.EVERYTHING, false, false, false), 3);
+        settle();
+        changes.put("a");
+        changes.delete("a");
+        settle();
+
+        assertThat(revisions(1)).containsExactly(3L);
+        assertThat(revisions(2)).containsExactly(2L);
+        assertThat(revisions(3)).isEmpty();
+    }
+
+    @Test
+    void keepsNothingForAClientThatDoesNotReadAndGoesOnWhereItStopped() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        client.room = 1;
+        changes.put("a");
+        settle();
+        changes.put("a", 10);
+        settle();
+        assertThat(revisions(0)).containsExactly(2L);
+        assertThat(hub.statistics().behind()).isEqualTo(1);
+
+        client.room = 100;
+        stream.resume();
+        settle();
+        changes.put("a");
+        settle();
+
+        assertThat(revisions(0)).containsExactlyElementsOf(range(2, 13));
+        assertThat(hub.statistics().behind()).isZero();
+    }
+
+    @Test
+    void endsAWatchWhoseNextChangesAreCompacted() {
+        changes.put("a", 9);
+        log.compact(5);
+        stream.create(watch("a", 4), 0);
+        stream.create(watch("a", 5), 0);
+        stream.create(watch("a", 0), 0);
+        settle();
+
+        assertThat(client.configured)
+                .contains("0 created at 10", "0 compacted at 5")
+                .doesNotContain("1 compacted at 5");
+        assertThat(revisions(1)).containsExactlyElementsOf(range(5, 10));
+        assertThat(hub.statistics().watches()).isEqualTo(2);
+    }
+
+    @Test
+    void endsTheWatchOfASlowClientWhenACompactionOvertakesIt() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        client.room = 0;
+        changes.put("a", 5);
+        settle();
+        log.compact(4);
+        client.room = 1;
+        stream.resume();
+        settle();
+
+        assertThat(client.configured).containsExactly("0 created at 1", "0 compacted at 4");
+        assertThat(hub.statistics().behind()).isZero();
+    }
+
+    @Test
+    void goesOnInASnapshotThatKnowsTheChanges() {
+        stream.create(watch("a", 2), 0);
+        changes.put("a", 3);
+        settle();
+        var other = new LoggedChanges();
+        other.put("a", 8);
+        log.reset(other.log());
+        settle();
+
+        assertThat(revisions(0)).containsExactlyElementsOf(range(2, 9));
+    }
+
+    @Test
+    void endsWatchesThatASnapshotTakesTheNextChangesFrom() {
+        stream.create(watch("a", 0), 0);
+        stream.create(watch("a", 8), 0);
+        settle();
+        var other = new LoggedChanges();
+        other.put("a", 8);
+        other.log().compact(7);
+        log.reset(other.log());
+        settle();
+
+        assertThat(client.configured)
+                .contains("0 compacted at 7")
+                .doesNotContain("1 compacted at 7");
+        assertThat(revisions(1)).containsExactly(8L, 9L);
+    }
+
+    @Test
+    void tellsProgressOnceAllWatchesHaveComeThatFar() {
+        changes.put("a", 5);
+        client.room = 0;
+        stream.create(watch("a", 2), 0);
+        stream.create(watch("b", 0), 0);
+        stream.requestProgress();
+        settle();
+        assertThat(client.configured).containsExactly("0 created at 6", "1 created at 6");
+
+        client.room = 1;
+        stream.resume();
+        settle();
+        assertThat(client.configured).endsWith("-1 has come to 6").hasSize(3);
+    }
+
+    @Test
+    void numbersWatchesAndRefusesWhatCannotBe() {
+        stream.create(watch("a", 0), 1);
+        stream.create(watch("a", 0), 0);
+        stream.create(watch("a", 0), 0);
+        stream.create(watch("a", 0), 1);
+        stream.create(WatchOptions.of(new KeyRange(Bytes.of("b"), Bytes.of("a")), 0), 0);
+        stream.cancel(2);
+        stream.cancel(77);
+        settle();
+
+        assertThat(client.configured)
+                .containsExactly(
+                        "1 created at 1",
+                        "0 created at 1",
+                        "2 created at 1",
+                        "refused: mvcc: duplicate watch ID provided on the WatchStream",
+                        "refused: mvcc: watcher range is empty",
+                        "2 cancelled");
+        assertThat(client.requestsDone).isEqualTo(7);
+    }
+
+    @Test
+    void refusesInOrderWithOtherRequests() {
+        stream.create(watch("a", 0), 0);
+        stream.refuse("no");
+        stream.cancel(0);
+        settle();
+
+        assertThat(client.configured)
+                .containsExactly("0 created at 1", "refused: no", "0 cancelled");
+        assertThat(client.requestsDone).isEqualTo(3);
+    }
+
+    @Test
+    void aWatchThatLostItsPermissionEndsInsteadOfGettingEvents() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        denial = Problem.PERMISSION_DENIED;
+        changes.put("a");
+        settle();
+
+        assertThat(client.responses).isZero();
+        assertThat(client.configured.getLast()).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void aWatchThatLostItsPermissionEndsBeforeRequestedProgress() {
+        stream.create(watch("a", 0), 0);
+        settle();
+        denial = Problem.PERMISSION_DENIED;
+        stream.requestProgress();
+        settle();
+
+        assertThat(client.configured.get(1)).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void regularProgressIncludesOtherKeysAndEndsWithThePermission() {
+        var talkative = hub(new WatchLimits(1 << 20, 10, 10_000, 100));
+        var options = new WatchOptions(watch("a", 0).keys(), 0, Filter.NOTHING, false, true, false);
+        talkative.open(client, "owner", "connection", _ -> denial).create(options, 0);
+        talkative.turn();
+        changes.put("b", 3);
+        while (client.configured.size() < 2) {
+            talkative.turn();
+        }
+        denial = Problem.PERMISSION_DENIED;
+        while (client.configured.size() < 3) {
+            talkative.turn();
+        }
+
+        assertThat(client.configured.get(1)).isEqualTo("0 has come to 4");
+        assertThat(client.configured.get(2)).contains("0 cancelled", "permission denied");
+    }
+
+    @Test
+    void progressWaitsForTheRevisionAtWhichAWatchBegins() {
+        stream.create(watch("a", 4), 0);
+        stream.requestProgress();
+        settle();
+        assertThat(client.configured).hasSize(1);
+
+        changes.put("z", 2);
+        settle();
+        assertThat(client.configured).endsWith("-1 has come to 3");
+    }
+
+    @Test
+    void limitsTheWatchesOfAConnection() {
+        var strict = hub(limits(1 << 20, 2));
+        var first = strict.open(client, "owner", "connection", _ -> null);
+        for (var i = 0; i < 3; i++) {
+            first.create(watch("a", 0), 0);
+        }
+        strict.turn();
+        assertThat(client.configured.getLast()).contains("limits.watches_per_connection_max");
+
+        first.close();
+        strict.open(client, "owner", "connection", _ -> null).create(watch("a", 0), 0);
+        strict.turn();
+        assertThat(client.configured.getLast()).isEqualTo("0 created at 1");
+        assertThat(strict.statistics().watches()).isOne();
+    }
+
+    @Test
+    void anOwnerGetsHalfOfTheMemoryThatOthersHaveLeft() {
+        var strict = hub(limits(16 * Watcher.bytes(watch("a", 0)), 1_000));
+        var totals = new ArrayList<Long>();
+        for (var owner = 0; owner < 3; owner++) {
+            for (var connection = 0; connection < 20; connection++) {
+                strict.open(client, owner, connection, _ -> null).create(watch("a", 0), 0);
+            }
+            strict.turn();
+            totals.add(strict.statistics().watches());
+        }
+
+        assertThat(totals).containsExactly(8L, 12L, 14L);
+        assertThat(client.configured.getLast()).contains("limits.watch_heap_percent");
+    }
+
+    /// Watches of several owners begin and pause while the store is written, and slices end after
+    /// any step. Each sees all changes of its keys once, in order.
+    @Test
+    void everyWatchSeesEveryChangeOfItsKeysOnceAndInOrder() {
+        for (var seed = 0; seed < 40; seed++) {
+            new RandomWatches(seed).run();
+        }
+    }
+
+    private static WatchLimits limits(long heapBytes, int ofConnection) {
+        return new WatchLimits(heapBytes, ofConnection, 10_000, Long.MAX_VALUE / 2);
+    }
+
+    private void settle() {
+        for (var i = 0; i < 50; i++) {
+            hub.turn();
+        }
+    }
+
+    private static WatchOptions watch(String key, long startRevision) {
+        return WatchOptions.of(KeyRange.of(Bytes.of(key)), startRevision);
+    }
+
+    private List<Long> revisions(long watchId) {
+        return client.shown(watchId).stream().map(change -> change.pair().modRevision()).toList();
+    }
+
+    private static List<Long> range(long first, long last) {
+        return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private static final class RandomWatches {
+        private final SplittableRandom random;
+        private final LoggedChanges changes = new LoggedChanges();
+        private final WatchHub hub;
+        private final RecordingClient client = new RecordingClient();
+        private final List<WatchStream> streams = new ArrayList<>();
+        private final Map<Long, WatchOptions> watches = new HashMap<>();
+        private long nextId = 1;
+
+        RandomWatches(int seed) {
+            random = new SplittableRandom(seed);
+            hub = hub(changes.log(), limits(1 << 30, 1_000), 1L << random.nextInt(20));
+            var owners = random.nextInt(1, 20);
+            for (var i = 0; i < 20; i++) {
+                streams.add(hub.open(client, i % owners, i, _ -> null));
+            }
+        }
+
+        void run() {
+            for (var i = 0; i < 600; i++) {
+                switch (random.nextInt(12)) {
+                    case 0 -> create();
+                    case 1 -> client.room = random.nextInt(20);
+                    case 2 -> {
+                        client.room = 100;
+                        streams.forEach(WatchStream::resume);
+                    }
+                    case 3 -> changes.put(key(), random.nextInt(80));
+                    case 4 -> changes.delete(KeyRange.prefix(Bytes.of(key())));
+                    case 5, 6 -> hub.turn();
+                    default -> changes.put(key());
+                }
+            }
+            client.room = Integer.MAX_VALUE;
+            streams.forEach(WatchStream::resume);
+            changes.put("0", 50); // So that every watch has begun.
+            streams.forEach(WatchStream::requestProgress);
+            while (client.configured.size() < watches.size() + streams.size()) {
+                hub.turn();
+            }
+            watches.forEach(this::check);
+        }
+
+        private void create() {
+            var keys =
+                    switch (random.nextInt(4)) {
+                        case 0 -> KeyRange.prefix(Bytes.of(key()));
+                        case 1 -> KeyRange.from(Bytes.of(key()));
+                        case 2 -> new KeyRange(Bytes.of(key()), Bytes.of("9"));
+                        default -> KeyRange.of(Bytes.of(key()));
+                    };
+            var last = changes.log().lastRevision();
+            var options = WatchOptions.of(keys, random.nextLong(1, last + 50));
+            streams.get(random.nextInt(streams.size())).create(options, nextId);
+            watches.put(nextId++, options);
+        }
+
+        private void check(long id, WatchOptions options) {
+            var expected = new ArrayList<KeyChange>();
+            for (RevisionChanges each : changes.all()) {
+                if (each.revision() >= options.startRevision()) {
+                    each.list().stream()
+                            .filter(change -> options.keys().contains(change.key()))
+                            .forEach(expected::add);
+                }
+            }
+            assertThat(client.shown(id)).isEqualTo(expected);
+        }
+
+        private String key() {
+            return Integer.toString(random.nextInt(1, 60));
+        }
+    }
+}
