@@ -15,7 +15,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 run_suites() {
   local log=$folder/$1.txt result=ok
   # Some suites wait for reports of progress.
-  start_three --set limits.watch_silence_ms=1000
+  start_three --set limits.watch_progress_interval_ms=1000
   step "Run the suites with $2"
   ENDPOINTS=$(client 1),$(client 2),$(client 3) \
     "$folder/tests" -test.v -test.run "^$1\$" -test.timeout 30m >"$log" 2>&1 9>&- || result=wrong

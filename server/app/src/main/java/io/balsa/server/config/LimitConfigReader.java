@@ -48,7 +48,7 @@ final class LimitConfigReader {
                         count("txn_operations_max", usual.operationsMax()),
                         new WorkLimits(
                                 count("txn_keys_max", (int) usual.work().transactionKeysMax()),
-                                bytes("answer_bytes_max", usual.work().answerBytesMax())));
+                                bytes("response_bytes_max", usual.work().answerBytesMax())));
         return new Limits(
                 requests,
                 port(),
@@ -68,11 +68,11 @@ final class LimitConfigReader {
                 usual.grpcMessageBytesMax(),
                 Memory.ofHeap(
                         percent("request_heap_percent", Memory.REQUEST_HEAP_PERCENT),
-                        percent("answer_heap_percent", Memory.ANSWER_HEAP_PERCENT)),
+                        percent("response_heap_percent", Memory.ANSWER_HEAP_PERCENT)),
                 new Timeouts(
                         millis("handshake_timeout_ms", patience.handshakeNanosMax()),
                         millis("request_timeout_ms", patience.requestNanosMax()),
-                        millis("answer_timeout_ms", patience.answerNanosMax()),
+                        millis("response_timeout_ms", patience.answerNanosMax()),
                         patience.drainNanosMax()));
     }
 
@@ -82,7 +82,7 @@ final class LimitConfigReader {
                 WatchLimits.ofHeap(percent("watch_heap_percent", WatchLimits.HEAP_PERCENT)),
                 count("watches_per_connection_max", usual.connectionWatchesMax()),
                 Math.min(answerBytesMax, 1 << 30),
-                millis("watch_silence_ms", usual.silenceNanosMax()));
+                millis("watch_progress_interval_ms", usual.silenceNanosMax()));
     }
 
     /// 0 means a part of the heap, or a fixed size if the pairs are on disk.
@@ -115,7 +115,7 @@ final class LimitConfigReader {
                 count("inbox_messages_max", usual.inboxMessagesMax()),
                 bytes("inbox_message_bytes_max", usual.inboxMessageBytesMax()),
                 count("reads_max", usual.readsMax()),
-                bytes("recent_bytes_max", usual.recentBytesMax()),
+                bytes("entry_cache_bytes_max", usual.recentBytesMax()),
                 bytes("unapplied_bytes_max", usual.unappliedBytesMax()),
                 usual.requestNanosMax());
     }

@@ -49,7 +49,7 @@ final class HttpResponses {
         var client = context.channel().remoteAddress();
         LIMITED_LOG.about(
                 "unread answers",
-                client + " did not read its answer within limits.answer_timeout_ms");
+                client + " did not read its answer within limits.response_timeout_ms");
         var _ = context.close();
     }
 }

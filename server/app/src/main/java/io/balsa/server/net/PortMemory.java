@@ -115,7 +115,7 @@ record PortMemory(
     /// The message for a response that cannot be sent. The request was carried out.
     String answersFull(long bytes) {
         return ("no room for a response of %d bytes in this client's share of %d bytes for unread"
-                        + " responses (limits.answer_heap_percent). If this was a write, it was"
+                        + " responses (limits.response_heap_percent). If this was a write, it was"
                         + " applied. Request less at once, or use another member")
                 .formatted(bytes, ordinary.responses().bytesMax());
     }

@@ -99,7 +99,7 @@ class EveryFieldTest {
                         max_delta_bytes_mb = 3
                         transfer_bytes_per_second_max = 30
                         transfer_chunk_timeout_ms = 2
-                        transfer_tries_max = 3
+                        transfer_attempts_max = 3
                         transfers_max = 4
                         """);
 
@@ -155,7 +155,7 @@ class EveryFieldTest {
                         inbox_messages_max = 3
                         inbox_message_bytes_max = 4
                         reads_max = 5
-                        recent_bytes_max = 6
+                        entry_cache_bytes_max = 6
                         unapplied_bytes_max = 7
                         """);
 
@@ -251,7 +251,7 @@ class EveryFieldTest {
                     raft.transfer_timeout_ms = 0 | transfer_timeout_ms must be greater than 0
                     snapshot.checkpoint_interval_secs = -1 | checkpoint_interval_secs cannot be neg
                     snapshot.transfer_window_bytes = 9 | transfer_window_bytes must be at least tra
-                    snapshot.transfer_tries_max = 0 | transfer_tries_max must be greater than 0
+                    snapshot.transfer_attempts_max = 0 | transfer_attempts_max must be greater than 0
                     snapshot.max_delta_chain = 0 | max_delta_chain must be greater than 0
                     storage.flush_interval_ms = 0 | flush_interval_ms must be greater than 0
                     limits.reads_max = 0 | reads_max must be greater than 0

@@ -41,7 +41,7 @@ class GatewayFailuresTest {
 
     @Test
     void aMessageThatWaitsToBecomeJsonCountsAsTheClientsMemory() throws Exception {
-        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("answer_heap_percent");
+        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("response_heap_percent");
     }
 
     private String watch(byte[] message) throws Exception {

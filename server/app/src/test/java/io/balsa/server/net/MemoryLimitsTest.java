@@ -134,7 +134,7 @@ class MemoryLimitsTest {
 
         assertThat(fixture.exchange(port, large))
                 .startsWith("HTTP/1.1 503 ")
-                .contains("limits.answer_heap_percent");
+                .contains("limits.response_heap_percent");
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
 
         idle.getInputStream().readAllBytes();
@@ -298,7 +298,7 @@ class MemoryLimitsTest {
 
         assertThat(end.get(60, TimeUnit.SECONDS))
                 .asString()
-                .contains("UNAVAILABLE", "limits.answer_heap_percent");
+                .contains("UNAVAILABLE", "limits.response_heap_percent");
         assertThat(answers).hasValueLessThan(1_600);
     }
 

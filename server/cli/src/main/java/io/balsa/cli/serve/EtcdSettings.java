@@ -85,7 +85,7 @@ final class EtcdSettings {
         SAME.forEach((flag, key) -> put(key, flags.take(flag)));
         put("logging.level", level(flags.take("log-level")));
         var silence = flags.take("watch-progress-notify-interval");
-        put("limits.watch_silence_ms", silence == null ? null : "" + millis(silence));
+        put("limits.watch_progress_interval_ms", silence == null ? null : "" + millis(silence));
         compaction();
         var unknown = new ArrayList<String>();
         var needless = new ArrayList<String>();

@@ -39,7 +39,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private static final Status NO_MEMORY =
             Status.UNAVAILABLE.withDescription(
                     "answers that wait to be read take up all memory that they may"
-                            + " (limits.answer_heap_percent): ask again soon, or another member");
+                            + " (limits.response_heap_percent): ask again soon, or another member");
 
     private static final byte[] BEFORE = "{\"result\":".getBytes(US_ASCII);
     private static final byte[] AFTER = "}\n".getBytes(US_ASCII);

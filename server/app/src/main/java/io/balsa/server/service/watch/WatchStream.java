@@ -253,7 +253,7 @@ public final class WatchStream {
                 watcher.id(),
                 "balsa: one revision changed so much of this that it takes %d bytes to show it"
                                 .formatted(bytes)
-                        + " (limits.answer_bytes_max): read the keys, and watch them from then on",
+                        + " (limits.response_bytes_max): read the keys, and watch them from then on",
                 hub.revision());
     }
 

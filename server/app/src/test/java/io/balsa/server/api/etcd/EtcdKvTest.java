@@ -94,7 +94,7 @@ class EtcdKvTest {
 
     @Test
     void refusesWhatWouldTakeTooMuchWorkAndWritesNothing() throws Exception {
-        var limits = Map.of("limits.txn_keys_max", "9", "limits.answer_bytes_max", "500");
+        var limits = Map.of("limits.txn_keys_max", "9", "limits.response_bytes_max", "500");
         var strict =
                 KVGrpc.newBlockingStub(members.channel(members.alone(limits)))
                         .withDeadlineAfter(60, TimeUnit.SECONDS);

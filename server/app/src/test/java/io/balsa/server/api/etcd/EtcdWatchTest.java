@@ -54,7 +54,7 @@ class EtcdWatchTest {
                         Map.of(
                                 "limits.request_bytes_max", "1000",
                                 "limits.watches_per_connection_max", "9",
-                                "limits.watch_silence_ms", "100"));
+                                "limits.watch_progress_interval_ms", "100"));
         kv =
                 KVGrpc.newBlockingStub(members.channel(server))
                         .withDeadlineAfter(60, TimeUnit.SECONDS);

@@ -116,7 +116,7 @@ class WatchHubTest {
 
         assertThat(client.configured.getLast())
                 .startsWith("0 cancelled")
-                .contains("limits.answer_bytes_max");
+                .contains("limits.response_bytes_max");
         assertThat(revisions(1)).containsExactly(202L);
     }
 
