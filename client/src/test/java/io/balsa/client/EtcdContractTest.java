@@ -47,7 +47,7 @@ class EtcdContractTest {
     void doesNotRepeatAWriteWhoseAnswerFromEtcdWasLost() throws Exception {
         var etcd = ServerKind.ETCD.start(group);
         var lossy = group.keep(new FaultProxy());
-        lossy.pointTo(Endpoint.parse(etcd).port());
+        lossy.forwardTo(Endpoint.parse(etcd).port());
         var direct = group.client(ClientOptions.of(etcd).within(LiveGroup.PATIENCE)).keys();
         var both =
                 ClientOptions.of("127.0.0.1:" + lossy.port(), etcd)
@@ -56,7 +56,7 @@ class EtcdContractTest {
         var client = group.client(both);
         client.keys().put("a", "1");
 
-        lossy.loseAnswers();
+        lossy.dropResponses();
         var write = client.asyncKeys().put("a", "2");
         LiveGroup.await(() -> direct.text("a").orElseThrow().equals("2"));
         lossy.close();

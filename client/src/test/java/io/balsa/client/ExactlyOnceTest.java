@@ -39,7 +39,7 @@ class ExactlyOnceTest {
     void appliesAWriteOnceWhoseAnswerWasLost() throws Exception {
         var servers = group.three();
         var lossy = group.keep(new FaultProxy());
-        lossy.pointTo(LiveGroup.endpointOf(servers.get(0)).port());
+        lossy.forwardTo(LiveGroup.endpointOf(servers.get(0)).port());
         var direct = group.client(List.of(servers.get(1)));
         var options =
                 ClientOptions.of(
@@ -50,7 +50,7 @@ class ExactlyOnceTest {
         var keys = group.client(options).asyncKeys();
         keys.put(KEY, copyFromUtf8("first")).get(60, TimeUnit.SECONDS);
 
-        lossy.loseAnswers();
+        lossy.dropResponses();
         var second = keys.put(KEY, copyFromUtf8("second"));
         LiveGroup.await(() -> direct.keys().text("k").orElse("").equals("second"));
         assertThat(second).isNotDone();

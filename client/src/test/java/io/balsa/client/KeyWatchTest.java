@@ -59,7 +59,7 @@ class KeyWatchTest {
         users.grantRole("root", "root").join();
         users.enable().join();
         var proxy = group.keep(new FaultProxy());
-        proxy.pointTo(server.clientAddress().port());
+        proxy.forwardTo(server.clientAddress().port());
         var writer = clientOf(root, server.clientAddress().port());
         var first = writer.keys().put("k", "1").origin().revision();
         var watch = clientOf(root, proxy.port()).asyncKeys().watch(KEY.from(first), this::add);

@@ -210,7 +210,7 @@ class LeasesTest {
 
     private FaultProxy proxy(Server server) {
         var proxy = group.keep(new FaultProxy());
-        proxy.pointTo(server.clientAddress().port());
+        proxy.forwardTo(server.clientAddress().port());
         return proxy;
     }
 

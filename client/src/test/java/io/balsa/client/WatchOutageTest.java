@@ -32,7 +32,7 @@ class WatchOutageTest {
     @BeforeEach
     void start() throws Exception {
         var server = group.alone();
-        network.pointTo(server.clientAddress().port());
+        network.forwardTo(server.clientAddress().port());
         writer = group.client(List.of(server)).keys();
         var options = ClientOptions.of(endpoint).within(LiveGroup.PATIENCE);
         client = group.keep(BalsaClient.of(options, machine));

@@ -46,7 +46,7 @@ class LockFaultsTest {
 
     private FaultProxy proxy(Server server) {
         var proxy = group.keep(new FaultProxy());
-        proxy.pointTo(server.clientAddress().port());
+        proxy.forwardTo(server.clientAddress().port());
         return proxy;
     }
 

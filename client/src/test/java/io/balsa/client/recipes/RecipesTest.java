@@ -281,7 +281,7 @@ class RecipesTest {
     void aCacheIsExactAtARevisionAlsoAfterACompactionThatItMissed() throws Exception {
         var endpoint = kind.start(group);
         var proxy = group.keep(new FaultProxy());
-        proxy.pointTo(Endpoint.parse(endpoint).port());
+        proxy.forwardTo(Endpoint.parse(endpoint).port());
         var keys = client(endpoint).keys();
         keys.put("a/1", "1");
         keys.put("a/gone", "1");

@@ -74,7 +74,7 @@ public final class BalsaMember {
         server = started;
         applySeparation();
         hasStarted = true;
-        clients.pointTo(started.clientAddress().port());
+        clients.forwardTo(started.clientAddress().port());
     }
 
     /// For streams.

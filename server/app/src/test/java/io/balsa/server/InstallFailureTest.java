@@ -35,7 +35,7 @@ class InstallFailureTest {
 
     @Test
     void namesContentWithAnotherChecksum() {
-        assertThat(line(SnapshotRules.notWhatWasNamed(DELTA, 1)))
+        assertThat(line(SnapshotRules.checksumMismatch(DELTA, 1)))
                 .contains(
                         "error_key=SNAPSHOT_INSTALL_INVALID_PAYLOAD",
                         "snapshot_stage=reject_payload");

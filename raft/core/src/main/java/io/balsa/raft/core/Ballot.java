@@ -40,7 +40,7 @@ public record Ballot(
     /// The ballot of the same member after it has removed damaged data.
     ///
     /// @param last the last entry that it had, or [#UNKNOWN]
-    public Ballot withDamage(EntryId last) {
+    public Ballot withCorruption(EntryId last) {
         return new Ballot(
                 term, votedFor, true, lost == null || last.compareTo(lost) > 0 ? last : lost);
     }

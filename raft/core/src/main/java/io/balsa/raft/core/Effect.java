@@ -65,13 +65,13 @@ public sealed interface Effect {
     record ChangeDone(long change, EntryId id, Membership membership) implements Effect {}
 
     /// A membership change was not begun, or another leader continues it.
-    record RefuseChange(long change, ChangeRefusal reason) implements Effect {}
+    record RejectChange(long change, ChangeRejection reason) implements Effect {}
 
     /// The transfer succeeded: another member leads.
     record TransferDone(long transfer) implements Effect {}
 
     /// The transfer failed, and this member continues to lead.
-    record RefuseTransfer(long transfer, ChangeRefusal reason) implements Effect {}
+    record RejectTransfer(long transfer, ChangeRejection reason) implements Effect {}
 
     /// The log of `member` has lost entries that it had acknowledged: it lost its disk, or an old
     /// copy was restored. It is isolated until [Event.RevertAllowed].
@@ -103,5 +103,5 @@ public sealed interface Effect {
     record ReadAt(long read, long index) implements Effect {}
 
     /// A read cannot be made linearizable now. It may be repeated.
-    record RefuseRead(long read, Refusal reason) implements Effect {}
+    record RejectRead(long read, Refusal reason) implements Effect {}
 }

@@ -276,7 +276,7 @@ final class Election {
                     Message.Appended _,
                     Message.Conflict _,
                     Message.Heartbeat _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.CommitNotice _,
                     Message.RequestReadIndex _,
                     Message.ReadIndex _,

@@ -42,7 +42,7 @@ public sealed interface Event {
     record Bootstrapped(Membership membership) implements Event {}
 
     /// Somebody wants to change the membership. The answer is [Effect.ChangeDone] or
-    /// [Effect.RefuseChange].
+    /// [Effect.RejectChange].
     ///
     /// @param change a number that identifies this request in effects
     /// @param expected make the change only if the current membership is the one in this entry
@@ -51,7 +51,7 @@ public sealed interface Event {
             implements Event {}
 
     /// Somebody wants to transfer leadership (Raft thesis §3.10). The answer is
-    /// [Effect.TransferDone] or [Effect.RefuseTransfer].
+    /// [Effect.TransferDone] or [Effect.RejectTransfer].
     ///
     /// @param transfer a number that identifies this request in effects
     /// @param to the next leader, or null for the voter with the longest log
@@ -90,7 +90,7 @@ public sealed interface Event {
 
     /// An operator decides whether `member`, which lost acknowledged entries, may come back with
     /// what it has. Only the leader accepts this. The answer is [Effect.RevertNoted] or
-    /// [Effect.RefuseChange].
+    /// [Effect.RejectChange].
     ///
     /// @param change a number that identifies this request in effects
     record RevertAllowed(long change, MemberId member, boolean allowed) implements Event {}

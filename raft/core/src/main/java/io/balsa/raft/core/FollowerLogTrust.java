@@ -76,8 +76,8 @@ final class FollowerLogTrust {
         var member = event.member();
         var follower = followers.of(member);
         if (follower == null) {
-            var reason = new ChangeRefusal.UnknownMember(member);
-            state.outbox().answer(new Effect.RefuseChange(event.change(), reason));
+            var reason = new ChangeRejection.UnknownMember(member);
+            state.outbox().answer(new Effect.RejectChange(event.change(), reason));
             return;
         }
         if (!event.allowed()) {

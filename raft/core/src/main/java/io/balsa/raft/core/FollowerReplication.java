@@ -58,7 +58,7 @@ final class FollowerReplication {
         state.outbox()
                 .send(
                         leader,
-                        new Message.HeartbeatAnswer(
+                        new Message.HeartbeatResponse(
                                 state.term(),
                                 matched,
                                 message.stamp(),
@@ -92,7 +92,9 @@ final class FollowerReplication {
     /// confirm it for too long.
     private void sendHome(MemberId formerLeader) {
         state.outbox()
-                .send(formerLeader, new Message.HeartbeatAnswer(state.term(), 0, Message.NO_STAMP));
+                .send(
+                        formerLeader,
+                        new Message.HeartbeatResponse(state.term(), 0, Message.NO_STAMP));
     }
 
     /// The sender of entries or heartbeats of this term is its leader.

@@ -134,6 +134,6 @@ final class LeaderReads {
     }
 
     private void refuse(long read, Refusal reason) {
-        state.outbox().answer(new Effect.RefuseRead(read, reason));
+        state.outbox().answer(new Effect.RejectRead(read, reason));
     }
 }

@@ -48,7 +48,7 @@ final class LeaderState implements RoleState {
         switch (message) {
             case Message.Appended answer -> onAppended(from, answer);
             case Message.Conflict answer -> onConflict(from, answer);
-            case Message.HeartbeatAnswer answer -> onHeartbeatAnswer(from, answer);
+            case Message.HeartbeatResponse answer -> onHeartbeatAnswer(from, answer);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
             case Message.RequestReadIndex request -> reads.onRequest(from, request);
             default -> {} // Meant for a candidate or a follower: late, and of no use now.
@@ -84,7 +84,7 @@ final class LeaderState implements RoleState {
                 : state.log().lastAgreeing(hint.index(), hint.term()).index();
     }
 
-    private void onHeartbeatAnswer(MemberId from, Message.HeartbeatAnswer answer) {
+    private void onHeartbeatAnswer(MemberId from, Message.HeartbeatResponse answer) {
         var follower = followers.heard(from, answer);
         if (follower != null) {
             follower.onDisk(answer.disk());

@@ -57,17 +57,17 @@ final class LeadershipTransfer {
     void request(Event.TransferRequested request) {
         var next = request.to() == null ? mostUpToDate() : request.to();
         if (to != null) {
-            refuse(request.transfer(), new ChangeRefusal.Transferring(to));
+            refuse(request.transfer(), new ChangeRejection.Transferring(to));
         } else if (next == null) {
-            refuse(request.transfer(), new ChangeRefusal.EmptyMembership());
+            refuse(request.transfer(), new ChangeRejection.EmptyMembership());
         } else if (next.equals(state.self())) {
             state.outbox().answer(new Effect.TransferDone(request.transfer()));
         } else if (!state.membership().isVoter(next)) {
-            refuse(request.transfer(), new ChangeRefusal.NotAVoter(next));
+            refuse(request.transfer(), new ChangeRejection.NotAVoter(next));
         } else if (awaitsSnapshot(next)) {
-            refuse(request.transfer(), new ChangeRefusal.TooFarBehind(next));
+            refuse(request.transfer(), new ChangeRejection.TooFarBehind(next));
         } else if (nobodyCouldBeElected()) {
-            refuse(request.transfer(), new ChangeRefusal.NoQuorumToElect());
+            refuse(request.transfer(), new ChangeRejection.NoQuorumToElect());
         } else {
             transfer = request.transfer();
             begin(next);
@@ -136,14 +136,14 @@ final class LeadershipTransfer {
             return;
         }
         if (!state.membership().isVoter(to)) {
-            giveUp(new ChangeRefusal.NotAVoter(to));
+            giveUp(new ChangeRejection.NotAVoter(to));
         } else if (nobodyCouldBeElected()) {
-            giveUp(new ChangeRefusal.NoQuorumToElect());
+            giveUp(new ChangeRejection.NoQuorumToElect());
         } else if (state.now() >= giveUpAt) {
             giveUp(
                     holdsProposals
-                            ? new ChangeRefusal.TransferTimedOut(to)
-                            : new ChangeRefusal.TooFarBehind(to));
+                            ? new ChangeRejection.TransferTimedOut(to)
+                            : new ChangeRejection.TooFarBehind(to));
         }
     }
 
@@ -169,7 +169,7 @@ final class LeadershipTransfer {
         }
     }
 
-    private void giveUp(ChangeRefusal reason) {
+    private void giveUp(ChangeRejection reason) {
         if (transfer != null) {
             refuse(transfer, reason);
         }
@@ -212,11 +212,11 @@ final class LeadershipTransfer {
         if (state.term() > term) {
             state.outbox().answer(new Effect.TransferDone(transfer));
         } else {
-            refuse(transfer, new ChangeRefusal.LeadershipLost());
+            refuse(transfer, new ChangeRejection.LeadershipLost());
         }
     }
 
-    private void refuse(long transfer, ChangeRefusal reason) {
-        state.outbox().answer(new Effect.RefuseTransfer(transfer, reason));
+    private void refuse(long transfer, ChangeRejection reason) {
+        state.outbox().answer(new Effect.RejectTransfer(transfer, reason));
     }
 }

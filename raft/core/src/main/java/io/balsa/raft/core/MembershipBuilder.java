@@ -32,7 +32,7 @@ final class MembershipBuilder {
     MembershipChange.Outcome outcome(MembershipChange change) {
         var reason = take(change);
         if (reason == null && voters.isEmpty()) {
-            reason = new ChangeRefusal.EmptyMembership();
+            reason = new ChangeRejection.EmptyMembership();
         }
         if (reason != null) {
             return new MembershipChange.Impossible(reason);
@@ -41,7 +41,7 @@ final class MembershipBuilder {
         return new MembershipChange.Target(target.equals(current) ? current : target);
     }
 
-    private @Nullable ChangeRefusal take(MembershipChange change) {
+    private @Nullable ChangeRejection take(MembershipChange change) {
         return switch (change) {
             case MembershipChange.AddLearners(var added, var autoPromote) ->
                     addLearners(added, autoPromote);
@@ -54,12 +54,12 @@ final class MembershipBuilder {
             case MembershipChange.RemoveLearners(var removed) -> removeLearners(removed);
             case MembershipChange.SetAddress(var member, var address) ->
                     setAddress(member, address);
-            case MembershipChange.AtOnce(var unconditional) -> take(unconditional);
+            case MembershipChange.Immediate(var unconditional) -> take(unconditional);
             case MembershipChange.Batch(var changes) -> takeAll(changes);
         };
     }
 
-    private @Nullable ChangeRefusal takeAll(List<MembershipChange> changes) {
+    private @Nullable ChangeRejection takeAll(List<MembershipChange> changes) {
         for (var change : changes) {
             var reason = take(change);
             if (reason != null) {
@@ -69,7 +69,7 @@ final class MembershipBuilder {
         return null;
     }
 
-    private @Nullable ChangeRefusal addLearners(
+    private @Nullable ChangeRejection addLearners(
             SortedMap<MemberId, String> added, boolean autoPromote) {
         for (var member : added.keySet()) {
             var reason = checkNew(member, added.get(member));
@@ -77,7 +77,7 @@ final class MembershipBuilder {
                 return reason;
             }
             if (voters.contains(member)) {
-                return new ChangeRefusal.MemberExists(member);
+                return new ChangeRejection.MemberExists(member);
             }
         }
         addresses.putAll(added);
@@ -90,7 +90,7 @@ final class MembershipBuilder {
         return null;
     }
 
-    private @Nullable ChangeRefusal addVoters(SortedMap<MemberId, String> added) {
+    private @Nullable ChangeRejection addVoters(SortedMap<MemberId, String> added) {
         for (var member : added.keySet()) {
             var reason = checkNew(member, added.get(member));
             if (reason != null) {
@@ -103,13 +103,13 @@ final class MembershipBuilder {
     }
 
     /// Can `member` be added: is it new and not retired, or known with this address?
-    private @Nullable ChangeRefusal checkNew(MemberId member, @Nullable String address) {
+    private @Nullable ChangeRejection checkNew(MemberId member, @Nullable String address) {
         if (retired.contains(member)) {
-            return new ChangeRefusal.ReusedId(member);
+            return new ChangeRejection.ReusedId(member);
         }
         var known = addresses.get(member);
         return known != null && !known.equals(address)
-                ? new ChangeRefusal.MemberExists(member)
+                ? new ChangeRejection.MemberExists(member)
                 : null;
     }
 
@@ -119,21 +119,21 @@ final class MembershipBuilder {
         promotable.remove(member);
     }
 
-    private @Nullable ChangeRefusal promote(SortedSet<MemberId> promoted) {
+    private @Nullable ChangeRejection promote(SortedSet<MemberId> promoted) {
         for (var member : promoted) {
             if (!learners.contains(member) && !voters.contains(member)) {
-                return new ChangeRefusal.UnknownMember(member);
+                return new ChangeRejection.UnknownMember(member);
             }
         }
         promoted.forEach(this::makeVoter);
         return null;
     }
 
-    private @Nullable ChangeRefusal removeVoters(SortedSet<MemberId> removed, boolean retain) {
+    private @Nullable ChangeRejection removeVoters(SortedSet<MemberId> removed, boolean retain) {
         var alreadyDone = retain ? learners : retired;
         for (var member : removed) {
             if (!voters.contains(member) && !alreadyDone.contains(member)) {
-                return new ChangeRefusal.UnknownMember(member);
+                return new ChangeRejection.UnknownMember(member);
             }
         }
         removed.forEach(member -> dropVoter(member, retain));
@@ -155,11 +155,11 @@ final class MembershipBuilder {
         retired.add(member);
     }
 
-    private @Nullable ChangeRefusal replaceVoters(
+    private @Nullable ChangeRejection replaceVoters(
             SortedMap<MemberId, String> wanted, boolean retain) {
         for (var member : wanted.keySet()) {
             if (retired.contains(member)) {
-                return new ChangeRefusal.ReusedId(member);
+                return new ChangeRejection.ReusedId(member);
             }
         }
         for (var member : List.copyOf(voters)) {
@@ -172,10 +172,10 @@ final class MembershipBuilder {
         return null;
     }
 
-    private @Nullable ChangeRefusal removeLearners(SortedSet<MemberId> removed) {
+    private @Nullable ChangeRejection removeLearners(SortedSet<MemberId> removed) {
         for (var member : removed) {
             if (!learners.contains(member) && !retired.contains(member)) {
-                return new ChangeRefusal.UnknownMember(member);
+                return new ChangeRejection.UnknownMember(member);
             }
         }
         for (var member : removed) {
@@ -187,9 +187,9 @@ final class MembershipBuilder {
         return null;
     }
 
-    private @Nullable ChangeRefusal setAddress(MemberId member, String address) {
+    private @Nullable ChangeRejection setAddress(MemberId member, String address) {
         if (!voters.contains(member) && !learners.contains(member)) {
-            return new ChangeRefusal.UnknownMember(member);
+            return new ChangeRejection.UnknownMember(member);
         }
         addresses.put(member, address);
         return null;

@@ -28,7 +28,7 @@ public sealed interface MembershipChange {
                 moved.put(member, address);
                 yield moved;
             }
-            case AtOnce(var change) -> change.addresses();
+            case Immediate(var change) -> change.addresses();
             case Batch(var changes) -> {
                 var all = new TreeMap<MemberId, String>();
                 changes.forEach(change -> all.putAll(change.addresses()));
@@ -45,7 +45,7 @@ public sealed interface MembershipChange {
     record Target(Membership membership) implements Outcome {}
 
     /// The change is not possible for the current membership.
-    record Impossible(ChangeRefusal reason) implements Outcome {}
+    record Impossible(ChangeRejection reason) implements Outcome {}
 
     /// Adds learners: members that receive the log and do not vote.
     ///
@@ -82,8 +82,8 @@ public sealed interface MembershipChange {
 
     /// `change`, only if it need not wait for anybody: all new voters are up to date, and a
     /// majority of the voters that the group would have answers. Otherwise it is refused
-    /// ([ChangeRefusal.NotCaughtUp], [ChangeRefusal.NoMajorityLeft]).
-    record AtOnce(MembershipChange change) implements MembershipChange {}
+    /// ([ChangeRejection.NotCaughtUp], [ChangeRejection.NoMajorityLeft]).
+    record Immediate(MembershipChange change) implements MembershipChange {}
 
     /// Several changes in this order, made as one.
     record Batch(List<MembershipChange> changes) implements MembershipChange {

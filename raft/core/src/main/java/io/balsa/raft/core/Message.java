@@ -147,21 +147,21 @@ public sealed interface Message {
     /// The answer to [Heartbeat]. `matched` replaces lost answers to [AppendEntries].
     ///
     /// @param disk whether the follower's disk accepts writes
-    record HeartbeatAnswer(long term, long matched, long stamp, long unprovenId, DiskState disk)
+    record HeartbeatResponse(long term, long matched, long stamp, long unprovenId, DiskState disk)
             implements Acknowledgement {
         /// The answer of a follower whose disk accepts writes.
-        public HeartbeatAnswer(long term, long matched, long stamp, long unprovenId) {
+        public HeartbeatResponse(long term, long matched, long stamp, long unprovenId) {
             this(term, matched, stamp, unprovenId, DiskState.WRITABLE);
         }
 
         /// The answer of a proven follower whose disk accepts writes.
-        public HeartbeatAnswer(long term, long matched, long stamp) {
+        public HeartbeatResponse(long term, long matched, long stamp) {
             this(term, matched, stamp, NO_UNPROVEN_ID);
         }
 
         @Override
         public String toString() {
-            return "HeartbeatAnswer[term=%d, matched=%d, stamp=%d%s%s]"
+            return "HeartbeatResponse[term=%d, matched=%d, stamp=%d%s%s]"
                     .formatted(
                             term,
                             matched,

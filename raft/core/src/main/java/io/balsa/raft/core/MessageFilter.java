@@ -19,17 +19,17 @@ final class MessageFilter {
     /// Must this message be ignored? A removed member that asks for something is told that it was.
     boolean turnsAway(MemberId from, Message message) {
         return tellsFormerMember(from, message)
-                || isBeyondReason(message.term())
+                || isImplausibleTerm(message.term())
                 || (isOutsider(from) && !mayBeHeard(from, message));
     }
 
     /// Must a snapshot be ignored? Only leaders send them.
     boolean ignoresSnapshot(MemberId from, long term) {
-        return isBeyondReason(term) || (isOutsider(from) && !mayLead(from, term));
+        return isImplausibleTerm(term) || (isOutsider(from) && !mayLead(from, term));
     }
 
     /// A member that was never in any term accepts any term.
-    boolean isBeyondReason(long term) {
+    boolean isImplausibleTerm(long term) {
         return term - state.term() > TERM_LEAD_MAX && state.term() > 0;
     }
 
@@ -56,7 +56,7 @@ final class MessageFilter {
                     Message.Appended _,
                     Message.Conflict _,
                     Message.Heartbeat _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.CommitNotice _,
                     Message.ReadIndex _,
                     Message.TimeoutNow _,
@@ -93,7 +93,7 @@ final class MessageFilter {
                     Message.RequestReadIndex _,
                     Message.Appended _,
                     Message.Conflict _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.Isolated _ ->
                     message.term() <= state.term() || mayLead(from, message.term());
         };

@@ -110,7 +110,7 @@ public final class Raft {
             case Message.Vote _,
                     Message.Appended _,
                     Message.Conflict _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.Isolated _,
                     Message.RequestReadIndex _,
                     Message.ReadIndex _ -> {
@@ -168,7 +168,7 @@ public final class Raft {
             case FollowerState followerState when followerState.reads() != null ->
                     followerState.reads().add(request.read(), request.lease());
             case FollowerState _, CandidateState _ -> {
-                var refused = new Effect.RefuseRead(request.read(), new Refusal.NotLeader(null));
+                var refused = new Effect.RejectRead(request.read(), new Refusal.NotLeader(null));
                 state.outbox().answer(refused);
             }
         }
@@ -189,7 +189,7 @@ public final class Raft {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.changes().request(request);
         } else {
-            refuse(request.change(), new ChangeRefusal.NotLeader(state.leader()));
+            refuse(request.change(), new ChangeRejection.NotLeader(state.leader()));
         }
     }
 
@@ -197,8 +197,8 @@ public final class Raft {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.transfer().request(request);
         } else {
-            var reason = new ChangeRefusal.NotLeader(state.leader());
-            state.outbox().answer(new Effect.RefuseTransfer(request.transfer(), reason));
+            var reason = new ChangeRejection.NotLeader(state.leader());
+            state.outbox().answer(new Effect.RejectTransfer(request.transfer(), reason));
         }
     }
 
@@ -224,12 +224,12 @@ public final class Raft {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.logTrust().onRevertAllowed(event);
         } else {
-            refuse(event.change(), new ChangeRefusal.NotLeader(state.leader()));
+            refuse(event.change(), new ChangeRejection.NotLeader(state.leader()));
         }
     }
 
-    private void refuse(long change, ChangeRefusal reason) {
-        state.outbox().answer(new Effect.RefuseChange(change, reason));
+    private void refuse(long change, ChangeRejection reason) {
+        state.outbox().answer(new Effect.RejectChange(change, reason));
     }
 
     private void onHeartbeatRequested() {
@@ -257,18 +257,20 @@ public final class Raft {
     }
 
     /// Why this member cannot create a group with this membership now; null if it can.
-    public @Nullable ChangeRefusal obstacle(Membership first) {
+    public @Nullable ChangeRejection obstacle(Membership first) {
         if (state.log().lastIndex() > 0) {
-            return new ChangeRefusal.GroupExists(state.effectiveMembership().id());
+            return new ChangeRejection.GroupExists(state.effectiveMembership().id());
         }
-        return first.isVoter(state.self()) ? null : new ChangeRefusal.NotAFounder(state.self());
+        return first.isVoter(state.self())
+                ? null
+                : new ChangeRejection.NotAnInitialVoter(state.self());
     }
 
     // ---- The state of this member ----
 
     /// Is `term` higher than elections could have reached? Messages with such a term are ignored.
-    public boolean isBeyondReason(long term) {
-        return messageFilter.isBeyondReason(term);
+    public boolean isImplausibleTerm(long term) {
+        return messageFilter.isImplausibleTerm(term);
     }
 
     /// Its role in this term.

@@ -50,7 +50,7 @@ final class Reconfiguration {
                     confirm(request.change(), current);
             case MembershipChange.Target(var target) -> {
                 if (unwanted != null) {
-                    giveUp(new ChangeRefusal.CancelledByRemoval(unwanted));
+                    giveUp(new ChangeRejection.CancelledByRemoval(unwanted));
                 }
                 change = request.change();
                 prepare(request.what(), target);
@@ -60,7 +60,7 @@ final class Reconfiguration {
 
     private MembershipChange.Outcome outcome(MembershipChange what, Membership current) {
         var outcome = what.appliedTo(current);
-        if (what instanceof MembershipChange.AtOnce
+        if (what instanceof MembershipChange.Immediate
                 && outcome instanceof MembershipChange.Target(var target)) {
             var missing = missing(target);
             return missing == null ? outcome : new MembershipChange.Impossible(missing);
@@ -70,7 +70,7 @@ final class Reconfiguration {
 
     /// Whom the change to `target` would wait for; null if for nobody. A new leader has not heard
     /// all members yet.
-    private @Nullable ChangeRefusal missing(Membership target) {
+    private @Nullable ChangeRejection missing(Membership target) {
         var lagging = catchUp.lagging(target);
         var answering = target.voters();
         answering.removeIf(
@@ -79,16 +79,16 @@ final class Reconfiguration {
             return null;
         }
         if (state.now() - leadsSince < state.timing().electionMinNanos()) {
-            return new ChangeRefusal.NotReady();
+            return new ChangeRejection.NotReady();
         }
         return lagging.isEmpty()
-                ? new ChangeRefusal.NoMajorityLeft(answering.size(), target.voters().size())
-                : new ChangeRefusal.NotCaughtUp(lagging.getFirst());
+                ? new ChangeRejection.NoMajorityLeft(answering.size(), target.voters().size())
+                : new ChangeRejection.NotCaughtUp(lagging.getFirst());
     }
 
     private void confirm(long change, MembershipEntry current) {
         if (unaltered.size() >= UNALTERED_MAX) {
-            refuse(change, new ChangeRefusal.TooManyUnaltered(UNALTERED_MAX));
+            refuse(change, new ChangeRejection.TooManyNoOpChanges(UNALTERED_MAX));
             return;
         }
         unaltered.add(new Unaltered(change, current, leaderState.nextStamp()));
@@ -129,7 +129,7 @@ final class Reconfiguration {
     private static boolean addRemovedLearners(MembershipChange what, SortedSet<MemberId> removed) {
         switch (what) {
             case MembershipChange.RemoveLearners(var learners) -> removed.addAll(learners);
-            case MembershipChange.AtOnce(var change) -> addRemovedLearners(change, removed);
+            case MembershipChange.Immediate(var change) -> addRemovedLearners(change, removed);
             case MembershipChange.Batch(var changes) ->
                     changes.forEach(change -> addRemovedLearners(change, removed));
             default -> {}
@@ -137,21 +137,21 @@ final class Reconfiguration {
         return !removed.isEmpty();
     }
 
-    private @Nullable ChangeRefusal obstacle(
+    private @Nullable ChangeRejection obstacle(
             Event.MembershipChangeRequested request,
             MembershipEntry current,
             @Nullable MemberId unwanted) {
         if (leaderState.transfer().to() != null) {
-            return new ChangeRefusal.Transferring(leaderState.transfer().to());
+            return new ChangeRejection.Transferring(leaderState.transfer().to());
         }
         if (!leaderState.hasCommittedInTerm()) {
-            return new ChangeRefusal.NotReady();
+            return new ChangeRejection.NotReady();
         }
         if (!isCommitted(current) || (catchUp.wanted() != null && unwanted == null)) {
-            return new ChangeRefusal.InProgress(current.id());
+            return new ChangeRejection.InProgress(current.id());
         }
         if (request.expected() != null && !request.expected().equals(current.id())) {
-            return new ChangeRefusal.MovedOn(current.id());
+            return new ChangeRejection.MembershipMismatch(current.id());
         }
         return null;
     }
@@ -222,13 +222,13 @@ final class Reconfiguration {
                     catchUp.end();
                     begin(target);
                 } else if (catchUp.isHopeless(lagging)) {
-                    giveUp(new ChangeRefusal.NotCaughtUp(lagging.getFirst()));
+                    giveUp(new ChangeRejection.NotCaughtUp(lagging.getFirst()));
                 }
             }
         }
     }
 
-    private void giveUp(ChangeRefusal reason) {
+    private void giveUp(ChangeRejection reason) {
         catchUp.end();
         if (change != null) {
             refuse(change, reason);
@@ -251,15 +251,15 @@ final class Reconfiguration {
         state.outbox().answer(new Effect.ChangeDone(change, reached.id(), reached.membership()));
     }
 
-    private void refuse(long change, ChangeRefusal reason) {
-        state.outbox().answer(new Effect.RefuseChange(change, reason));
+    private void refuse(long change, ChangeRejection reason) {
+        state.outbox().answer(new Effect.RejectChange(change, reason));
     }
 
     /// This member stops leading. The next leader continues with the change.
     void leave() {
-        unaltered.forEach(asked -> refuse(asked.change(), new ChangeRefusal.LeadershipLost()));
+        unaltered.forEach(asked -> refuse(asked.change(), new ChangeRejection.LeadershipLost()));
         if (change != null) {
-            refuse(change, new ChangeRefusal.LeadershipLost());
+            refuse(change, new ChangeRejection.LeadershipLost());
         }
     }
 }

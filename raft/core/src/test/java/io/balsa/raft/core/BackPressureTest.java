@@ -124,8 +124,8 @@ class BackPressureTest {
         leader.raft().step(leader.now(), read(READS_MAX));
         leader.step(read(READS_MAX + 1));
 
-        assertThat(leader.done(Effect.RefuseRead.class))
-                .containsExactly(new Effect.RefuseRead(READS_MAX + 1, new TooManyReads(READS_MAX)));
+        assertThat(leader.done(Effect.RejectRead.class))
+                .containsExactly(new Effect.RejectRead(READS_MAX + 1, new TooManyReads(READS_MAX)));
     }
 
     /// The follower repeats the question by itself.
@@ -137,7 +137,7 @@ class BackPressureTest {
 
         leader.hear(TWO, new Message.RequestReadIndex(2, 7, false, false));
 
-        assertThat(leader.done(Effect.RefuseRead.class)).isEmpty();
+        assertThat(leader.done(Effect.RejectRead.class)).isEmpty();
         ExampleGroups.answer(leader, TWO, 2);
         assertThat(leader.done(Effect.ReadAt.class)).hasSize(READS_MAX);
         assertThat(leader.sentTo(TWO)).noneMatch(Message.ReadIndex.class::isInstance);

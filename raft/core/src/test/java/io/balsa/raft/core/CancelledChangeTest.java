@@ -32,8 +32,8 @@ class CancelledChangeTest {
         leader.step(new Event.MembershipChangeRequested(9, what, expected));
     }
 
-    private static Effect.RefuseChange refused(long change, ChangeRefusal reason) {
-        return new Effect.RefuseChange(change, reason);
+    private static Effect.RejectChange refused(long change, ChangeRejection reason) {
+        return new Effect.RejectChange(change, reason);
     }
 
     private static void assertThatTheChangeGoesOn(LoneMember leader) {
@@ -48,8 +48,8 @@ class CancelledChangeTest {
 
         remove(leader, ids(FOUR), LEARNED);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(8, new ChangeRefusal.CancelledByRemoval(FOUR)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(8, new ChangeRejection.CancelledByRemoval(FOUR)));
         assertThat(leader.raft().membership().retired()).containsExactly(FOUR);
         leader.hear(TWO, new Message.Appended(2, 4, leader.now() + 100));
         assertThat(leader.done(Effect.ChangeDone.class))
@@ -68,10 +68,10 @@ class CancelledChangeTest {
 
         leader.step(
                 new Event.MembershipChangeRequested(
-                        9, new MembershipChange.AtOnce(removal), LEARNED));
+                        9, new MembershipChange.Immediate(removal), LEARNED));
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(8, new ChangeRefusal.CancelledByRemoval(FOUR)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(8, new ChangeRejection.CancelledByRemoval(FOUR)));
         assertThat(leader.raft().membership().retired()).containsExactly(FOUR);
     }
 
@@ -84,8 +84,8 @@ class CancelledChangeTest {
 
         remove(leader, ids(FIVE), null);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(9, new ChangeRefusal.InProgress(new EntryId(2, 4))));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(9, new ChangeRejection.InProgress(new EntryId(2, 4))));
     }
 
     @Test
@@ -94,8 +94,8 @@ class CancelledChangeTest {
 
         remove(leader, ids(FOUR), new EntryId(1, 1));
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(9, new ChangeRefusal.MovedOn(LEARNED)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(9, new ChangeRejection.MembershipMismatch(LEARNED)));
         assertThatTheChangeGoesOn(leader);
     }
 
@@ -105,8 +105,8 @@ class CancelledChangeTest {
 
         remove(leader, ids(FOUR, FIVE), null);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(9, new ChangeRefusal.UnknownMember(FIVE)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(9, new ChangeRejection.UnknownMember(FIVE)));
         assertThatTheChangeGoesOn(leader);
     }
 
@@ -117,8 +117,8 @@ class CancelledChangeTest {
 
         remove(leader, ids(FOUR), null);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(refused(9, new ChangeRefusal.Transferring(TWO)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(refused(9, new ChangeRejection.Transferring(TWO)));
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
     }
 }

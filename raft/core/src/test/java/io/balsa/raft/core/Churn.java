@@ -178,7 +178,7 @@ final class Churn {
         return switch (step % 5) {
             case 0 -> new Message.Heartbeat(term, 1, 1);
             case 1 -> new Message.AppendEntries(term, LogSlice.EMPTY, 1, 1);
-            case 2 -> new Message.HeartbeatAnswer(term, 1, Long.MAX_VALUE);
+            case 2 -> new Message.HeartbeatResponse(term, 1, Long.MAX_VALUE);
             case 3 -> new Message.Isolate(term);
             default -> new Message.RequestVote(term + 1, new EntryId(term, 1L << 40), true);
         };

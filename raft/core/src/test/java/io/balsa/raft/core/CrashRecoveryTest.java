@@ -14,7 +14,7 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.ReadIndex;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestReadIndex;
@@ -42,7 +42,7 @@ class CrashRecoveryTest {
     void tellsAFollowerAgainWhereTheirLogsAgree() {
         var leader = leaderAtRest();
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, 0));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
 
         assertThat(leader.sent(TWO, AppendEntries.class).entries()).isEqualTo(slice(BLANK));
     }
@@ -53,7 +53,7 @@ class CrashRecoveryTest {
         leader.propose(1);
         leader.forget();
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, 0));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
 
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
@@ -61,7 +61,7 @@ class CrashRecoveryTest {
     @Test
     void doesNotPesterAFollowerThatLostWhatItAcknowledged() {
         var leader = leaderAtRest();
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, 0));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
         leader.forget();
 
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, 0));
@@ -126,7 +126,7 @@ class CrashRecoveryTest {
 
     private static void passHalfATimeout(LoneMember leader) {
         leader.pass(TIMING.electionMinNanos() / 2);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
     }
 
     @Test
@@ -150,8 +150,8 @@ class CrashRecoveryTest {
 
         leader.hear(TWO, new Heartbeat(3, 0, 1));
 
-        assertThat(leader.done(Effect.RefuseRead.class))
-                .containsExactly(new Effect.RefuseRead(5, new Refusal.NotLeader(null)));
+        assertThat(leader.done(Effect.RejectRead.class))
+                .containsExactly(new Effect.RejectRead(5, new Refusal.NotLeader(null)));
     }
 
     @Test
@@ -161,8 +161,8 @@ class CrashRecoveryTest {
 
         leader.hear(TWO, new Heartbeat(3, 0, 1));
 
-        assertThat(leader.done(Effect.RefuseRead.class))
-                .containsExactly(new Effect.RefuseRead(5, new Refusal.NotLeader(null)));
+        assertThat(leader.done(Effect.RejectRead.class))
+                .containsExactly(new Effect.RejectRead(5, new Refusal.NotLeader(null)));
     }
 
     @Test
@@ -198,8 +198,8 @@ class CrashRecoveryTest {
 
         member.hear(TWO, new Heartbeat(4, 0, 777));
 
-        assertThat(member.sent(TWO, HeartbeatAnswer.class))
-                .isEqualTo(new HeartbeatAnswer(5, 0, Message.NO_STAMP));
+        assertThat(member.sent(TWO, HeartbeatResponse.class))
+                .isEqualTo(new HeartbeatResponse(5, 0, Message.NO_STAMP));
     }
 
     @Test
@@ -243,15 +243,15 @@ class CrashRecoveryTest {
         ExampleGroups.change(leader, same);
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
         var round = leader.sent(LoneMember.TWO, Message.Heartbeat.class);
-        leader.hear(LoneMember.TWO, new Message.HeartbeatAnswer(2, 2, round.stamp()));
+        leader.hear(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, round.stamp()));
         assertThat(leader.done(Effect.ChangeDone.class)).hasSize(1);
 
         leader.forget();
         ExampleGroups.change(leader, same);
         leader.hear(LoneMember.THREE, new Message.Heartbeat(3, 0, 1));
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(new Effect.RefuseChange(8, new ChangeRefusal.LeadershipLost()));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(new Effect.RejectChange(8, new ChangeRejection.LeadershipLost()));
     }
 
     /// No other change is under way, so nobody is told to wait for one.
@@ -262,18 +262,18 @@ class CrashRecoveryTest {
         for (var i = 0; i < 1_024; i++) {
             ExampleGroups.change(leader, same);
         }
-        assertThat(leader.done(Effect.RefuseChange.class)).isEmpty();
+        assertThat(leader.done(Effect.RejectChange.class)).isEmpty();
 
         ExampleGroups.change(leader, same);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
+        assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(
-                        new Effect.RefuseChange(8, new ChangeRefusal.TooManyUnaltered(1_024)));
+                        new Effect.RejectChange(8, new ChangeRejection.TooManyNoOpChanges(1_024)));
         var last = (Message.Heartbeat) leader.sentTo(LoneMember.TWO).getLast();
         leader.forget();
-        leader.hear(LoneMember.TWO, new Message.HeartbeatAnswer(2, 2, last.stamp()));
+        leader.hear(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, last.stamp()));
         assertThat(leader.done(Effect.ChangeDone.class)).hasSize(1_024);
         ExampleGroups.change(leader, same);
-        assertThat(leader.done(Effect.RefuseChange.class)).isEmpty();
+        assertThat(leader.done(Effect.RejectChange.class)).isEmpty();
     }
 }

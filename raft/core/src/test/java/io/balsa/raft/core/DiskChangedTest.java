@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
@@ -43,11 +43,11 @@ class DiskChangedTest {
         }
 
         private static void answer(LoneMember leader, MemberId member, long matched) {
-            leader.hear(member, new HeartbeatAnswer(2, matched, leader.now()));
+            leader.hear(member, new HeartbeatResponse(2, matched, leader.now()));
         }
 
         private static void tellOfDisk(LoneMember leader, MemberId member, DiskState disk) {
-            leader.hear(member, new HeartbeatAnswer(2, 2, leader.now(), 0, disk));
+            leader.hear(member, new HeartbeatResponse(2, 2, leader.now(), 0, disk));
         }
 
         private static boolean isTold(LoneMember leader, MemberId member) {
@@ -137,9 +137,9 @@ class DiskChangedTest {
 
             leader.step(new Event.TransferRequested(6, TWO));
 
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.NoQuorumToElect()));
+                            new Effect.RejectTransfer(6, new ChangeRejection.NoQuorumToElect()));
             assertThat(isTold(leader, TWO)).isFalse();
         }
 
@@ -152,9 +152,9 @@ class DiskChangedTest {
             leader.step(becomes(DiskState.STALLED));
             leader.hear(TWO, new Appended(2, 3, leader.now()));
 
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.NoQuorumToElect()));
+                            new Effect.RejectTransfer(6, new ChangeRejection.NoQuorumToElect()));
             assertThat(isTold(leader, TWO)).isFalse();
         }
 
@@ -207,7 +207,7 @@ class DiskChangedTest {
 
             leader.step(new Event.ReadRequested(5, false));
             var round = leader.sent(TWO, Heartbeat.class);
-            leader.hear(TWO, new HeartbeatAnswer(2, 2, round.stamp(), 0, DiskState.FULL));
+            leader.hear(TWO, new HeartbeatResponse(2, 2, round.stamp(), 0, DiskState.FULL));
 
             assertThat(leader.done(Effect.ReadAt.class)).containsExactly(new Effect.ReadAt(5, 2));
         }
@@ -254,7 +254,7 @@ class DiskChangedTest {
             member.hear(TWO, new Heartbeat(2, 0, 6));
 
             assertThat(member.sentTo(TWO))
-                    .containsExactly(new HeartbeatAnswer(2, 0, 6, 0, DiskState.STALLED));
+                    .containsExactly(new HeartbeatResponse(2, 0, 6, 0, DiskState.STALLED));
         }
 
         @Test
@@ -309,7 +309,7 @@ class DiskChangedTest {
             member.step(becomes(DiskState.WRITABLE));
             member.finishWrites();
             member.hear(THREE, new Heartbeat(3, 0, 100));
-            assertThat(member.sentTo(THREE)).containsExactly(new HeartbeatAnswer(3, 0, 100));
+            assertThat(member.sentTo(THREE)).containsExactly(new HeartbeatResponse(3, 0, 100));
         }
 
         @Test

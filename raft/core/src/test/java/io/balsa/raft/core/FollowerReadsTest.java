@@ -7,7 +7,7 @@ import static io.balsa.raft.core.LoneMember.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Effect.ReadAt;
-import io.balsa.raft.core.Effect.RefuseRead;
+import io.balsa.raft.core.Effect.RejectRead;
 import io.balsa.raft.core.Message.Heartbeat;
 import io.balsa.raft.core.Message.ReadIndex;
 import io.balsa.raft.core.Message.Removed;
@@ -79,9 +79,9 @@ class FollowerReadsTest {
 
         follower.hear(THREE, new Heartbeat(3, 0, 1));
 
-        assertThat(follower.done(RefuseRead.class))
+        assertThat(follower.done(RejectRead.class))
                 .containsExactlyInAnyOrder(
-                        new RefuseRead(5, NO_LEADER), new RefuseRead(6, NO_LEADER));
+                        new RejectRead(5, NO_LEADER), new RejectRead(6, NO_LEADER));
     }
 
     @Test
@@ -94,9 +94,9 @@ class FollowerReadsTest {
         follower.pass(TIMING.heartbeatNanos());
         follower.hear(THREE, new Heartbeat(3, 0, 1));
 
-        assertThat(follower.done(RefuseRead.class))
+        assertThat(follower.done(RejectRead.class))
                 .containsExactlyInAnyOrder(
-                        new RefuseRead(5, NO_LEADER), new RefuseRead(6, NO_LEADER));
+                        new RejectRead(5, NO_LEADER), new RejectRead(6, NO_LEADER));
         assertThat(follower.done(ReadAt.class)).isEmpty();
         assertThat(follower.sentTo(TWO)).isEmpty();
     }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.CommitNotice;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.Isolate;
 import io.balsa.raft.core.Message.Isolated;
 import io.balsa.raft.core.Message.PreVote;
@@ -38,7 +38,7 @@ class IsolatedMemberTest {
 
         member.hear(TWO, new Heartbeat(2, 0, 7));
 
-        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatAnswer(2, 0, 7));
+        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
 
     /// A leader may have proven the member just before it found the lost entries.
@@ -47,7 +47,7 @@ class IsolatedMemberTest {
         member.hear(TWO, new Isolate(2));
         member.hear(TWO, new Readmit(2));
         member.hear(TWO, new Heartbeat(2, 0, 5));
-        var unprovenId = member.sent(TWO, HeartbeatAnswer.class).unprovenId();
+        var unprovenId = member.sent(TWO, HeartbeatResponse.class).unprovenId();
         assertThat(unprovenId).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
         member.hear(TWO, new Isolate(2));
@@ -69,7 +69,7 @@ class IsolatedMemberTest {
         isolate();
         member.hear(TWO, new Readmit(2));
         member.hear(TWO, new Heartbeat(2, 0, stamp));
-        var unprovenId = member.sent(TWO, HeartbeatAnswer.class).unprovenId();
+        var unprovenId = member.sent(TWO, HeartbeatResponse.class).unprovenId();
         assertThat(unprovenId).isNotEqualTo(Message.NO_UNPROVEN_ID);
         return unprovenId;
     }
@@ -83,7 +83,7 @@ class IsolatedMemberTest {
 
         assertThat(member.done(Effect.RevertNoted.class))
                 .containsExactly(new Effect.RevertNoted(9));
-        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatAnswer(2, 0, 7));
+        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
 
     @Test
@@ -171,13 +171,13 @@ class IsolatedMemberTest {
 
         member.hear(TWO, new Readmit(2));
         member.hear(TWO, new Heartbeat(2, 0, 6));
-        var answer = member.sent(TWO, HeartbeatAnswer.class);
+        var answer = member.sent(TWO, HeartbeatResponse.class);
         assertThat(answer.unprovenId()).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
         member.hear(TWO, new Proven(2, answer.unprovenId()));
         member.hear(TWO, new Heartbeat(2, 0, 7));
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
-        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatAnswer(2, 0, 7));
+        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
 
     /// When no leader can be elected any more, the operator must decide.

@@ -7,7 +7,7 @@ import static io.balsa.raft.core.LoneMember.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
@@ -39,13 +39,13 @@ class LastLeaderContactTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         leader.pass(10);
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, round - 20));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, round - 20));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
 
         leader.hear(TWO, new Heartbeat(1, 0, 5)); // Of an earlier term.
-        leader.hear(TWO, new HeartbeatAnswer(3, 0, Message.NO_STAMP));
+        leader.hear(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
     }
@@ -55,9 +55,9 @@ class LastLeaderContactTest {
         var leader = LoneMember.leading(2, 1);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
 
-        leader.hear(TWO, new HeartbeatAnswer(3, 0, Message.NO_STAMP));
+        leader.hear(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
 
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
@@ -68,7 +68,7 @@ class LastLeaderContactTest {
     void isNeverAheadOfTheClock() {
         var leader = LoneMember.leading(2, 1);
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now() + 50));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
 
         assertThat(leader.raft().heardAt()).isEqualTo(leader.now());
     }

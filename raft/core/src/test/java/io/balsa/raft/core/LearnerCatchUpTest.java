@@ -98,7 +98,7 @@ class LearnerCatchUpTest {
 
         var told = leader.sent(FOUR, Message.Heartbeat.class);
         assertThat(told.commit()).isEqualTo(3);
-        leader.hear(FOUR, new Message.HeartbeatAnswer(3, 3, told.stamp()));
+        leader.hear(FOUR, new Message.HeartbeatResponse(3, 3, told.stamp()));
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -120,14 +120,14 @@ class LearnerCatchUpTest {
         var leader = leaderWith(FOUR);
         leader.hear(
                 FOUR,
-                new Message.HeartbeatAnswer(
+                new Message.HeartbeatResponse(
                         2, 3, leader.now(), Message.NO_UNPROVEN_ID, DiskState.FULL));
 
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(configured(leader)).isEmpty();
 
         answer(leader, FOUR, 3);
-        leader.hear(FOUR, new Message.HeartbeatAnswer(2, 3, leader.now()));
+        leader.hear(FOUR, new Message.HeartbeatResponse(2, 3, leader.now()));
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -150,7 +150,7 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(2, 3, leader.now()));
         answer(leader, FOUR, 3);
         leader.pass(TIMING.electionMinNanos());
-        leader.hear(TWO, new Message.HeartbeatAnswer(2, 3, leader.now()));
+        leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
         leader.pass(50);
 
         change(leader, new MembershipChange.Promote(ids(FOUR)));
@@ -171,16 +171,17 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Batch(List.of(add, move)));
         leader.hear(TWO, new Appended(2, 3, leader.now()));
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(new Effect.RefuseChange(8, new ChangeRefusal.MemberExists(FOUR)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(
+                        new Effect.RejectChange(8, new ChangeRejection.MemberExists(FOUR)));
     }
 
     /// Lets time pass while member 4 does not answer.
     private static void keepSilent(LoneMember leader) {
         for (var passed = 0L; passed <= 10 * TIMING.electionMaxNanos(); passed += 500) {
             leader.pass(500);
-            leader.hear(TWO, new Message.HeartbeatAnswer(2, 3, leader.now()));
-            leader.hear(THREE, new Message.HeartbeatAnswer(2, 2, leader.now()));
+            leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
+            leader.hear(THREE, new Message.HeartbeatResponse(2, 2, leader.now()));
         }
     }
 
@@ -190,8 +191,8 @@ class LearnerCatchUpTest {
 
         keepSilent(leader);
 
-        assertThat(leader.done(Effect.RefuseChange.class))
-                .containsExactly(new Effect.RefuseChange(8, new ChangeRefusal.NotCaughtUp(FOUR)));
+        assertThat(leader.done(Effect.RejectChange.class))
+                .containsExactly(new Effect.RejectChange(8, new ChangeRejection.NotCaughtUp(FOUR)));
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
         change(leader, new MembershipChange.RemoveLearners(ids(FOUR)));
         assertThat(leader.raft().membership().retired()).isEqualTo(ids(FOUR));
@@ -231,11 +232,11 @@ class LearnerCatchUpTest {
 
         for (var passed = 0L; passed <= 20 * TIMING.electionMaxNanos(); passed += 500) {
             leader.pass(500);
-            leader.hear(TWO, new Message.HeartbeatAnswer(2, 3, leader.now()));
-            leader.hear(FOUR, new Message.HeartbeatAnswer(2, 1, leader.now()));
+            leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
+            leader.hear(FOUR, new Message.HeartbeatResponse(2, 1, leader.now()));
         }
 
-        assertThat(leader.done(Effect.RefuseChange.class)).isEmpty();
+        assertThat(leader.done(Effect.RejectChange.class)).isEmpty();
     }
 
     @Test
@@ -244,7 +245,7 @@ class LearnerCatchUpTest {
 
         change(leader, new MembershipChange.AddVoters(at(FIVE)));
 
-        assertThat(leader.done(Effect.RefuseChange.class).getFirst().reason())
-                .isEqualTo(new ChangeRefusal.InProgress(new EntryId(2, 3)));
+        assertThat(leader.done(Effect.RejectChange.class).getFirst().reason())
+                .isEqualTo(new ChangeRejection.InProgress(new EntryId(2, 3)));
     }
 }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class LeaseTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         assertThat(round).isEqualTo(leader.now());
         leader.pass(10);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 10 - STEPS);
         assertThat(answers(leader)).isTrue();
@@ -56,7 +56,7 @@ class LeaseTest {
         runAhead(leader, STEPS);
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         assertThat(round).isGreaterThan(sent);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 2 * STEPS);
         assertThat(answers(leader)).isTrue();
@@ -80,7 +80,7 @@ class LeaseTest {
         assertThat(answers(leader)).isTrue();
         runAhead(leader, 2 * LEASE);
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
         var probe = leader.sent(TWO, Message.AppendEntries.class).stamp();
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe));
 
@@ -95,7 +95,7 @@ class LeaseTest {
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 1, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 1, round));
         assertThat(answers(leader)).isFalse();
 
         leader.hear(TWO, new Appended(2, 2, round));

@@ -42,14 +42,14 @@ class MembershipChangeTest {
         return ((MembershipChange.Target) outcome).membership();
     }
 
-    private static ChangeRefusal refused(MembershipChange change) {
+    private static ChangeRejection refused(MembershipChange change) {
         var outcome = change.appliedTo(CURRENT);
         assertThat(outcome).isInstanceOf(MembershipChange.Impossible.class);
         return ((MembershipChange.Impossible) outcome).reason();
     }
 
-    private static ChangeRefusal unknown(long member) {
-        return new ChangeRefusal.UnknownMember(MemberId.of(member));
+    private static ChangeRejection unknown(long member) {
+        return new ChangeRejection.UnknownMember(MemberId.of(member));
     }
 
     @Nested
@@ -80,19 +80,19 @@ class MembershipChangeTest {
         @Test
         void areNoVotersYet() {
             assertThat(refused(new AddLearners(at(2), false)))
-                    .isEqualTo(new ChangeRefusal.MemberExists(MemberId.of(2)));
+                    .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(2)));
         }
 
         @Test
         void areKnownAtOneAddressOnly() {
             assertThat(refused(new AddLearners(elsewhere(4), false)))
-                    .isEqualTo(new ChangeRefusal.MemberExists(MemberId.of(4)));
+                    .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(4)));
         }
 
         @Test
         void neverHaveAnIdThatWasUsedBefore() {
             assertThat(refused(new AddLearners(at(9), false)))
-                    .isEqualTo(new ChangeRefusal.ReusedId(MemberId.of(9)));
+                    .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
 
         @Test
@@ -131,13 +131,13 @@ class MembershipChangeTest {
         @Test
         void areKnownAtOneAddressOnly() {
             assertThat(refused(new AddVoters(elsewhere(3))))
-                    .isEqualTo(new ChangeRefusal.MemberExists(MemberId.of(3)));
+                    .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(3)));
         }
 
         @Test
         void neverHaveAnIdThatWasUsedBefore() {
             assertThat(refused(new AddVoters(at(6, 9))))
-                    .isEqualTo(new ChangeRefusal.ReusedId(MemberId.of(9)));
+                    .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
 
         @Test
@@ -187,9 +187,9 @@ class MembershipChangeTest {
         @Test
         void areNeverRemovedAll() {
             assertThat(refused(new RemoveVoters(ids(1, 2, 3), true)))
-                    .isEqualTo(new ChangeRefusal.EmptyMembership());
+                    .isEqualTo(new ChangeRejection.EmptyMembership());
             assertThat(refused(new ReplaceVoters(new TreeMap<>(), false)))
-                    .isEqualTo(new ChangeRefusal.EmptyMembership());
+                    .isEqualTo(new ChangeRejection.EmptyMembership());
         }
 
         @Test
@@ -222,7 +222,7 @@ class MembershipChangeTest {
         @Test
         void areNotReplacedByFormerMembers() {
             assertThat(refused(new ReplaceVoters(at(1, 9), false)))
-                    .isEqualTo(new ChangeRefusal.ReusedId(MemberId.of(9)));
+                    .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
     }
 
@@ -269,7 +269,7 @@ class MembershipChangeTest {
                     new Batch(
                             List.of(new RemoveVoters(ids(1), false), new AddLearners(at(1), true)));
 
-            assertThat(refused(again)).isEqualTo(new ChangeRefusal.ReusedId(MemberId.of(1)));
+            assertThat(refused(again)).isEqualTo(new ChangeRejection.ReusedId(MemberId.of(1)));
         }
 
         @Test

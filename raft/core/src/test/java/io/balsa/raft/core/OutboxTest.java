@@ -52,7 +52,7 @@ class OutboxTest {
     @Test
     void acknowledgesNothingOfAnEarlierTerm() {
         state.outbox().send(TWO, new Message.Appended(1, 7, 30, 0));
-        state.outbox().send(TWO, new Message.HeartbeatAnswer(1, 1, 30));
+        state.outbox().send(TWO, new Message.HeartbeatResponse(1, 1, 30));
         state.vote(2, null);
         state.outbox().send(TWO, new Message.Appended(2, 5, 20, 0));
 
@@ -61,7 +61,7 @@ class OutboxTest {
 
     @Test
     void stillTellsALeaderThatItsTimeIsOverWhenYetAnotherTermBegins() {
-        var over = new Message.HeartbeatAnswer(1, 0, Message.NO_STAMP);
+        var over = new Message.HeartbeatResponse(1, 0, Message.NO_STAMP);
         state.outbox().send(TWO, over);
 
         state.vote(2, null);

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.Vote;
@@ -33,7 +33,7 @@ class PaperElectionTest {
         void figure2_convertToFollowerWhenAMessageHasALaterTerm() {
             var leader = LoneMember.leading(2, 1);
 
-            leader.hear(TWO, new HeartbeatAnswer(5, 0, 0));
+            leader.hear(TWO, new HeartbeatResponse(5, 0, 0));
 
             assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
             assertThat(leader.raft().term()).isEqualTo(5);
@@ -60,7 +60,7 @@ class PaperElectionTest {
 
             assertThat(member.sentTo(TWO))
                     .containsExactly(
-                            new HeartbeatAnswer(4, 0, Message.NO_STAMP),
+                            new HeartbeatResponse(4, 0, Message.NO_STAMP),
                             new Vote(4, false, false, FIRST));
             assertThat(member.raft().lastEntry()).isEqualTo(FIRST);
         }

@@ -24,7 +24,7 @@ import io.balsa.raft.core.MembershipChange.RemoveVoters;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.RequestPreVote;
 
@@ -169,8 +169,8 @@ class PaperMembershipTest {
 
     @Nested
     class OneChangeAtATime {
-        private static ChangeRefusal refusal(LoneMember member) {
-            return member.done(Effect.RefuseChange.class).getLast().reason();
+        private static ChangeRejection refusal(LoneMember member) {
+            return member.done(Effect.RejectChange.class).getLast().reason();
         }
 
         @Test
@@ -179,7 +179,7 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FOUR)));
 
-            assertThat(refusal(leader)).isEqualTo(new ChangeRefusal.NotReady());
+            assertThat(refusal(leader)).isEqualTo(new ChangeRejection.NotReady());
         }
 
         @Test
@@ -189,7 +189,8 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FIVE)));
 
-            assertThat(refusal(leader)).isEqualTo(new ChangeRefusal.InProgress(new EntryId(2, 3)));
+            assertThat(refusal(leader))
+                    .isEqualTo(new ChangeRejection.InProgress(new EntryId(2, 3)));
         }
 
         @Test
@@ -201,7 +202,8 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FIVE)));
 
-            assertThat(refusal(leader)).isEqualTo(new ChangeRefusal.InProgress(new EntryId(2, 5)));
+            assertThat(refusal(leader))
+                    .isEqualTo(new ChangeRejection.InProgress(new EntryId(2, 5)));
         }
 
         @Test
@@ -210,7 +212,8 @@ class PaperMembershipTest {
             var change = new AddLearners(at(FOUR), false);
 
             leader.step(new Event.MembershipChangeRequested(8, change, new EntryId(1, 2)));
-            assertThat(refusal(leader)).isEqualTo(new ChangeRefusal.MovedOn(new EntryId(1, 1)));
+            assertThat(refusal(leader))
+                    .isEqualTo(new ChangeRejection.MembershipMismatch(new EntryId(1, 1)));
 
             leader.step(new Event.MembershipChangeRequested(9, change, new EntryId(1, 1)));
             assertThat(configured(leader)).hasSize(1);
@@ -223,7 +226,7 @@ class PaperMembershipTest {
 
             change(follower, new AddVoters(at(FOUR)));
 
-            assertThat(refusal(follower)).isEqualTo(new ChangeRefusal.NotLeader(TWO));
+            assertThat(refusal(follower)).isEqualTo(new ChangeRejection.NotLeader(TWO));
         }
 
         @Test
@@ -231,11 +234,11 @@ class PaperMembershipTest {
             var leader = leader();
             change(leader, new AddVoters(at(FOUR)));
 
-            leader.hear(TWO, new HeartbeatAnswer(3, 0, 0));
+            leader.hear(TWO, new HeartbeatResponse(3, 0, 0));
 
-            assertThat(leader.done(Effect.RefuseChange.class))
+            assertThat(leader.done(Effect.RejectChange.class))
                     .containsExactly(
-                            new Effect.RefuseChange(8, new ChangeRefusal.LeadershipLost()));
+                            new Effect.RejectChange(8, new ChangeRejection.LeadershipLost()));
         }
     }
 
@@ -248,7 +251,7 @@ class PaperMembershipTest {
         leader.step(new Event.ReadRequested(5, false));
         change(leader, new MembershipChange.ReplaceVoters(at(SELF, FOUR), false));
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 3, leader.now() + 10));
+        leader.hear(TWO, new HeartbeatResponse(2, 3, leader.now() + 10));
 
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }

@@ -16,7 +16,7 @@ import io.balsa.raft.core.MembershipChange.RemoveVoters;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.Removed;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
@@ -92,13 +92,13 @@ class PaperRemovalTest {
         @Test
         void section6_areToldByTheLogThatTheyAre() {
             var leader = leaderWithoutThree();
-            leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
             leader.hear(THREE, new Appended(2, 4, leader.now()));
             leader.pass(TIMING.heartbeatNanos());
             var told = leader.sent(THREE, Heartbeat.class);
             assertThat(told.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatAnswer(2, 4, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 4, told.stamp()));
             leader.pass(TIMING.heartbeatNanos());
 
             assertThat(leader.sentTo(THREE)).isEmpty();
@@ -117,7 +117,7 @@ class PaperRemovalTest {
             var told = leader.sent(THREE, Heartbeat.class);
             assertThat(told.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatAnswer(2, 4, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 4, told.stamp()));
 
             assertThat(leader.raft().matched()).doesNotContainKey(THREE);
         }
@@ -128,7 +128,7 @@ class PaperRemovalTest {
             leader.pass(TIMING.heartbeatNanos());
             var told = leader.sent(THREE, Heartbeat.class);
 
-            leader.hear(THREE, new HeartbeatAnswer(2, 3, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, told.stamp()));
 
             assertThat(leader.raft().matched()).containsEntry(THREE, 3L);
         }
@@ -139,7 +139,7 @@ class PaperRemovalTest {
 
             for (var passed = 100L; passed < TIMING.electionMaxNanos(); passed += 100) {
                 leader.pass(100);
-                leader.hear(TWO, new HeartbeatAnswer(2, 4, leader.now()));
+                leader.hear(TWO, new HeartbeatResponse(2, 4, leader.now()));
             }
             assertThat(leader.raft().matched()).containsKey(THREE);
             leader.pass(100);
@@ -185,7 +185,7 @@ class PaperRemovalTest {
             assertThat(leader.raft().purged()).isEqualTo(snapshot.last());
 
             leader.step(new Event.Unreachable(THREE));
-            leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
             leader.pass(TIMING.heartbeatNanos());
 
             assertThat(leader.raft().matched()).containsEntry(THREE, 2L);
@@ -242,8 +242,8 @@ class PaperRemovalTest {
 
             member.hear(TWO, new Removed(2, 4));
 
-            assertThat(member.done(Effect.RefuseRead.class))
-                    .extracting(Effect.RefuseRead::read)
+            assertThat(member.done(Effect.RejectRead.class))
+                    .extracting(Effect.RejectRead::read)
                     .containsExactly(1L, 2L);
             member.forget();
             member.pass(TIMING.heartbeatNanos());

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.RequestPreVote;
 import io.balsa.raft.core.Message.RequestVote;
 import io.balsa.raft.core.Message.TimeoutNow;
@@ -89,13 +89,14 @@ class PaperTransferTest {
 
             for (var i = 0; i < 10; i++) {
                 leader.pass(TIMING.electionMinNanos() / 10);
-                leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now()));
+                leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
             }
             leader.propose(1);
 
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.TransferTimedOut(TWO)));
+                            new Effect.RejectTransfer(
+                                    6, new ChangeRejection.TransferTimedOut(TWO)));
             assertThat(leader.done(Effect.Accept.class)).hasSize(1);
             leader.hear(TWO, new Appended(2, 4, leader.now()));
             assertThat(isTold(leader, TWO)).isFalse();
@@ -109,9 +110,9 @@ class PaperTransferTest {
             leader.hear(THREE, new Appended(2, 3, leader.now()));
             transfer(leader, TWO);
             leader.pass(TIMING.electionMinNanos() - 1);
-            leader.hear(THREE, new HeartbeatAnswer(2, 3, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(1);
-            assertThat(leader.done(Effect.RefuseTransfer.class)).hasSize(1);
+            assertThat(leader.done(Effect.RejectTransfer.class)).hasSize(1);
 
             transfer(leader, THREE);
 
@@ -123,7 +124,7 @@ class PaperTransferTest {
         void takesProposalsUntilTheTargetIsCloseBehind() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatAnswer(2, 3, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(TIMING.electionMinNanos() / 2);
 
             transfer(leader, TWO);
@@ -140,17 +141,17 @@ class PaperTransferTest {
         void saysOfATargetThatNeverGotCloseThatItLagsBehind() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatAnswer(2, 3, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(TIMING.electionMinNanos() / 2);
             transfer(leader, TWO);
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatAnswer(2, 3, leader.now()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
 
             leader.pass(TIMING.electionMinNanos() / 2);
 
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.TooFarBehind(TWO)));
+                            new Effect.RejectTransfer(6, new ChangeRejection.TooFarBehind(TWO)));
         }
 
         @Test
@@ -175,9 +176,9 @@ class PaperTransferTest {
             leader.pass(TIMING.electionMinNanos() / 2 + 1);
 
             assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.LeadershipLost()));
+                            new Effect.RejectTransfer(6, new ChangeRejection.LeadershipLost()));
         }
 
         @Test
@@ -208,9 +209,9 @@ class PaperTransferTest {
 
             transfer(leader, null);
 
-            assertThat(leader.done(Effect.RefuseTransfer.class))
+            assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
-                            new Effect.RefuseTransfer(6, new ChangeRefusal.EmptyMembership()));
+                            new Effect.RejectTransfer(6, new ChangeRejection.EmptyMembership()));
         }
 
         @Test
@@ -219,8 +220,8 @@ class PaperTransferTest {
 
             transfer(leader, MemberId.of(4));
 
-            assertThat(leader.done(Effect.RefuseTransfer.class).getFirst().reason())
-                    .isEqualTo(new ChangeRefusal.NotAVoter(MemberId.of(4)));
+            assertThat(leader.done(Effect.RejectTransfer.class).getFirst().reason())
+                    .isEqualTo(new ChangeRejection.NotAVoter(MemberId.of(4)));
         }
 
         @Test
@@ -230,8 +231,8 @@ class PaperTransferTest {
 
             transfer(follower, THREE);
 
-            assertThat(follower.done(Effect.RefuseTransfer.class).getFirst().reason())
-                    .isEqualTo(new ChangeRefusal.NotLeader(TWO));
+            assertThat(follower.done(Effect.RejectTransfer.class).getFirst().reason())
+                    .isEqualTo(new ChangeRejection.NotLeader(TWO));
         }
     }
 

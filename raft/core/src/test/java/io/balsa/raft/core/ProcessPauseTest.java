@@ -8,7 +8,7 @@ import static io.balsa.raft.core.LoneMember.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.RequestPreVote;
 
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class ProcessPauseTest {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
         leader.forget();
         return leader;
     }
@@ -102,7 +102,7 @@ class ProcessPauseTest {
         leader.pass(0);
 
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
-        assertThat(leader.done(Effect.RefuseRead.class)).hasSize(1);
+        assertThat(leader.done(Effect.RejectRead.class)).hasSize(1);
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
     }
 
@@ -115,7 +115,7 @@ class ProcessPauseTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
 
         leader.step(LATE, new Event.ReadRequested(1, true));
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
         leader.pass(0);
         leader.step(new Event.ReadRequested(2, true));
 
@@ -128,7 +128,7 @@ class ProcessPauseTest {
     void doesNotLetALeaderGoOnForAnAnswerThatItHasHeardBefore() {
         var leader = leader();
         leader.pass(TIMING.heartbeatNanos());
-        var answer = new HeartbeatAnswer(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
+        var answer = new HeartbeatResponse(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
         leader.hear(TWO, answer);
 
         leader.step(LATE, new Event.Received(TWO, answer));
@@ -147,7 +147,7 @@ class ProcessPauseTest {
             leader.pass(TIMING.heartbeatNanos());
             rounds.add(leader.sent(TWO, Heartbeat.class).stamp());
             if (round % 2 == 0) {
-                leader.hear(TWO, new HeartbeatAnswer(2, 2, rounds.removeFirst()));
+                leader.hear(TWO, new HeartbeatResponse(2, 2, rounds.removeFirst()));
             }
         }
 

@@ -13,7 +13,7 @@ import io.balsa.raft.core.FollowerProgress.Phase;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class ProgressTest {
         var leader = LoneMember.leading(2, 1, 1, 1);
         leader.forget();
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 1, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 1, leader.now()));
 
         assertThat(leader.sent(TWO, AppendEntries.class).entries())
                 .isEqualTo(slice(new EntryId(1, 1), 1, 1, 2));
@@ -44,7 +44,7 @@ class ProgressTest {
         leader.step(new Event.Unreachable(TWO));
         assertThat(two(leader).phase()).isEqualTo(Phase.PROBING);
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
         leader.hear(TWO, new Appended(2, 2, leader.now()));
 
         assertThat(two(leader).phase()).isEqualTo(Phase.REPLICATING);
@@ -96,14 +96,14 @@ class ProgressTest {
         leader.hear(TWO, new Appended(2, 2, leader.now()));
         assertThat(two(leader).counts()).isTrue();
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, leader.now() + 50, 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now() + 50, 77));
         assertThat(two(leader).counts()).isFalse();
     }
 
     @Test
     void forgetsAllThatAnIsolatedFollowerHasSaid() {
         var leader = ExampleGroups.leader();
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
 
         leader.hear(TWO, new Message.Isolated(2, EntryId.NONE));
 
@@ -151,7 +151,7 @@ class ProgressTest {
         leader.step(new Event.Unreachable(THREE));
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
 
-        leader.hear(THREE, new HeartbeatAnswer(2, 1, leader.now()));
+        leader.hear(THREE, new HeartbeatResponse(2, 1, leader.now()));
 
         assertThat(leader.done(Effect.SendSnapshot.class))
                 .containsExactly(new Effect.SendSnapshot(THREE, 2));
@@ -197,14 +197,14 @@ class ProgressTest {
     void pausesAfterASnapshotThatDidNotGetThrough() {
         var leader = leaderThatSendsASnapshotToThree();
         leader.pass(TIMING.electionMinNanos() - 100);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
 
         leader.step(new Event.SnapshotFailed(THREE));
-        leader.hear(THREE, new HeartbeatAnswer(2, 0, leader.now()));
+        leader.hear(THREE, new HeartbeatResponse(2, 0, leader.now()));
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
 
         leader.pass(TIMING.electionMinNanos() / 2);
-        leader.hear(THREE, new HeartbeatAnswer(2, 0, leader.now()));
+        leader.hear(THREE, new HeartbeatResponse(2, 0, leader.now()));
         assertThat(leader.done(Effect.SendSnapshot.class)).hasSize(1);
     }
 }

@@ -49,7 +49,8 @@ class RetiringLeaderTest {
 
         assertThat(isTold(THREE)).isFalse();
         assertThat(isTold(TWO)).isTrue();
-        assertThat(leader.done(Effect.RefuseTransfer.class))
-                .containsExactly(new Effect.RefuseTransfer(6, new ChangeRefusal.NotAVoter(THREE)));
+        assertThat(leader.done(Effect.RejectTransfer.class))
+                .containsExactly(
+                        new Effect.RejectTransfer(6, new ChangeRejection.NotAVoter(THREE)));
     }
 }

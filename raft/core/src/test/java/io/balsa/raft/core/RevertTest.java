@@ -10,7 +10,7 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.Isolate;
 import io.balsa.raft.core.Message.Isolated;
 import io.balsa.raft.core.Message.Readmit;
@@ -31,7 +31,7 @@ class RevertTest {
 
     /// The probe that member 2 gets when it seems not to know the last common entry.
     private static AppendEntries probeOfTwo(LoneMember leader) {
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
         return leader.sent(TWO, AppendEntries.class);
     }
 
@@ -125,7 +125,7 @@ class RevertTest {
 
         leader.propose(1);
         leader.hear(TWO, new Appended(2, 3, leader.now()));
-        leader.hear(TWO, new HeartbeatAnswer(2, 3, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 3, leader.now()));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
 
         leader.hear(THREE, new Appended(2, 3, leader.now()));
@@ -139,7 +139,7 @@ class RevertTest {
 
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(THREE, Heartbeat.class);
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, round.stamp()));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, round.stamp()));
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }
 
@@ -160,7 +160,7 @@ class RevertTest {
 
         leader.pass(TIMING.heartbeatNanos());
         var later = leader.sent(TWO, Heartbeat.class);
-        leader.hear(TWO, new HeartbeatAnswer(2, 3, later.stamp()));
+        leader.hear(TWO, new HeartbeatResponse(2, 3, later.stamp()));
         assertThat(leader.raft().commitIndex()).isEqualTo(3);
     }
 
@@ -171,7 +171,7 @@ class RevertTest {
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
         leader.step(new Event.RevertAllowed(9, TWO, true));
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, probe.stamp()));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, probe.stamp()));
 
         assertThat(leader.raft().matched()).containsEntry(TWO, 0L);
     }
@@ -248,13 +248,13 @@ class RevertTest {
         follower.step(new Event.RevertAllowed(6, THREE, true));
         follower.step(new Event.RevertAllowed(7, LoneMember.SELF, true));
 
-        assertThat(leader.done(Effect.RefuseChange.class))
+        assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(
-                        new Effect.RefuseChange(
-                                5, new ChangeRefusal.UnknownMember(MemberId.of(9))));
-        assertThat(follower.done(Effect.RefuseChange.class))
+                        new Effect.RejectChange(
+                                5, new ChangeRejection.UnknownMember(MemberId.of(9))));
+        assertThat(follower.done(Effect.RejectChange.class))
                 .containsExactly(
-                        new Effect.RefuseChange(6, new ChangeRefusal.NotLeader(null)),
-                        new Effect.RefuseChange(7, new ChangeRefusal.NotLeader(null)));
+                        new Effect.RejectChange(6, new ChangeRejection.NotLeader(null)),
+                        new Effect.RejectChange(7, new ChangeRejection.NotLeader(null)));
     }
 }

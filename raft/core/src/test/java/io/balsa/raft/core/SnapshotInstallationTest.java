@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
@@ -84,13 +84,13 @@ class SnapshotInstallationTest {
 
         member.step(received(SNAPSHOT));
         member.hear(TWO, new Heartbeat(3, 9, 5));
-        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatAnswer(3, 2, 5));
+        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(3, 2, 5));
         assertThat(member.done(Effect.Restore.class)).isEmpty();
 
         member.finishWrites();
         assertThat(member.done(Effect.Restore.class)).hasSize(1);
         member.hear(TWO, new Heartbeat(3, 9, 6));
-        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatAnswer(3, 9, 6));
+        assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(3, 9, 6));
     }
 
     /// The write of entry 3 was still running. It does not apply to the log that begins after entry

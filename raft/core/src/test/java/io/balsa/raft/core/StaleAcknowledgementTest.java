@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.Proven;
 
 import org.junit.jupiter.api.Test;
@@ -22,11 +22,11 @@ class StaleAcknowledgementTest {
     @Test
     void isNotProvenByWhatItHadAcknowledgedBeforeItForgot() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, leader.now(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now(), 77));
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(THREE, Heartbeat.class);
 
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, round.stamp()));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
     }
@@ -39,8 +39,8 @@ class StaleAcknowledgementTest {
         leader.holdDisk();
         leader.propose(1);
         leader.hear(TWO, new Appended(2, 3, leader.now()));
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now() + 50));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
@@ -54,11 +54,11 @@ class StaleAcknowledgementTest {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, entries.stamp(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
         leader.pass(TIMING.heartbeatNanos());
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now()));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now() + 50));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
 
         leader.hear(TWO, new Appended(2, 3, entries.stamp()));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
@@ -73,7 +73,7 @@ class StaleAcknowledgementTest {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, entries.stamp(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
 
         leader.hear(TWO, new Appended(2, 3, entries.stamp()));
 

@@ -25,7 +25,7 @@ final class TraceChange {
     private static MembershipChange parseOne(List<String> words) {
         var rest = words.subList(1, words.size());
         if (words.getFirst().equals("at-once")) {
-            return new MembershipChange.AtOnce(parseOne(rest));
+            return new MembershipChange.Immediate(parseOne(rest));
         }
         return switch (words.getFirst()) {
             case "add-learners" -> new MembershipChange.AddLearners(addresses(rest), false);

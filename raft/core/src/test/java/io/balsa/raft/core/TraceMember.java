@@ -74,7 +74,7 @@ final class TraceMember {
     /// Restarts after its log was damaged and removed. The snapshot is sound.
     void loseLog() {
         crash();
-        ballot = ballot.withDamage(log.lastEntry());
+        ballot = ballot.withCorruption(log.lastEntry());
         log = emptyLog();
         if (snapshot != null) {
             log.reset(snapshot);

@@ -138,7 +138,7 @@ final class TraceScript {
                 switch (what) {
                     case "heartbeat" -> new Message.Heartbeat(term, 0, 1);
                     case "request" -> new Message.RequestVote(term, new EntryId(term, 99), true);
-                    case "answer" -> new Message.HeartbeatAnswer(term, 0, 1);
+                    case "answer" -> new Message.HeartbeatResponse(term, 0, 1);
                     case "isolate" -> new Message.Isolate(term);
                     case "removed" -> new Message.Removed(term, 99);
                     default -> throw new IllegalArgumentException("nobody forges " + what);

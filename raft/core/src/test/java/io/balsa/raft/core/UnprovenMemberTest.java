@@ -11,7 +11,7 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Appended;
 import io.balsa.raft.core.Message.Conflict;
 import io.balsa.raft.core.Message.Heartbeat;
-import io.balsa.raft.core.Message.HeartbeatAnswer;
+import io.balsa.raft.core.Message.HeartbeatResponse;
 import io.balsa.raft.core.Message.PreVote;
 import io.balsa.raft.core.Message.Proven;
 import io.balsa.raft.core.Message.RequestVote;
@@ -58,11 +58,11 @@ class UnprovenMemberTest {
         member.hear(TWO, new Proven(5, number + 1));
         member.hear(TWO, new Proven(4, number));
         member.hear(TWO, new Heartbeat(5, 2, 2));
-        assertThat(member.sent(TWO, HeartbeatAnswer.class).unprovenId()).isEqualTo(number);
+        assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId()).isEqualTo(number);
 
         member.hear(TWO, new Proven(5, number));
         member.hear(TWO, new Heartbeat(5, 2, 3));
-        assertThat(member.sent(TWO, HeartbeatAnswer.class).unprovenId())
+        assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId())
                 .isEqualTo(Message.NO_UNPROVEN_ID);
     }
 
@@ -147,10 +147,10 @@ class UnprovenMemberTest {
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(TWO, Heartbeat.class);
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, round.stamp(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, round.stamp(), 77));
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
 
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, round.stamp()));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
         assertThat(leader.done(Effect.ReadAt.class)).hasSize(1);
     }
 
@@ -171,12 +171,12 @@ class UnprovenMemberTest {
     @Test
     void provesAMemberThatHasAllOnceAQuorumHasConfirmedTheLeaderSince() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(THREE, Heartbeat.class);
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, round.stamp()));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
 
         assertThat(leader.sent(TWO, Proven.class)).isEqualTo(new Proven(2, 77));
     }
@@ -185,9 +185,9 @@ class UnprovenMemberTest {
     @Test
     void isToldAgainWithHeartbeatsUntilItAnswersAsAProvenOne() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now(), 77));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
         leader.pass(TIMING.heartbeatNanos());
-        leader.hear(THREE, new HeartbeatAnswer(2, 2, leader.now() + 50));
+        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
 
         leader.propose(1);
@@ -195,7 +195,7 @@ class UnprovenMemberTest {
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
 
-        leader.hear(TWO, new HeartbeatAnswer(2, 2, leader.now() + 50));
+        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
     }
@@ -231,7 +231,7 @@ class UnprovenMemberTest {
         var leader = LoneMember.leading(2, 1);
 
         leader.hear(TWO, new Appended(2, 1, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatAnswer(2, 1, leader.now() + 50));
+        leader.hear(THREE, new HeartbeatResponse(2, 1, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
@@ -247,7 +247,7 @@ class UnprovenMemberTest {
         assertThat(leader.raft().commitIndex()).isEqualTo(5);
 
         leader.hear(TWO, new Appended(2, 4, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatAnswer(2, 5, leader.now() + 50));
+        leader.hear(THREE, new HeartbeatResponse(2, 5, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
@@ -259,7 +259,7 @@ class UnprovenMemberTest {
     void isNotAskedAgainForWhatItDeniedBeforeItWasReadmitted() {
         var leader = leader();
         var early = leader.now();
-        leader.hear(TWO, new HeartbeatAnswer(2, 0, leader.now()));
+        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
         var probe = leader.sent(TWO, AppendEntries.class);
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
         leader.step(new Event.RevertAllowed(9, TWO, true));

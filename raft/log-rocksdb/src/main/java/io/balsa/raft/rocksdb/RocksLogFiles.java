@@ -58,8 +58,8 @@ public final class RocksLogFiles implements LogFiles {
             }
             move(NEW, DATABASE);
         }
-        FileDisk.deleteFolder(folder.resolve(NEW));
-        FileDisk.deleteFolder(folder.resolve(OLD));
+        FileDisk.deleteDirectory(folder.resolve(NEW));
+        FileDisk.deleteDirectory(folder.resolve(OLD));
         UnfinishedWrite.remove(database);
         try {
             return open(database);
@@ -80,7 +80,7 @@ public final class RocksLogFiles implements LogFiles {
 
     /// Creates an empty log under another name.
     private void create(Ballot ballot) throws IOException {
-        FileDisk.deleteFolder(folder.resolve(NEW));
+        FileDisk.deleteDirectory(folder.resolve(NEW));
         try (var database = Database.open(folder.resolve(NEW), true);
                 var batch = new WriteBatch()) {
             database.put(batch, new LogState(ballot, EntryId.NONE, EntryId.NONE));
@@ -93,13 +93,13 @@ public final class RocksLogFiles implements LogFiles {
     @Override
     public void replace() throws IOException {
         UnusableMarkerFile.check(FileDisk.open(folder));
-        FileDisk.deleteFolder(folder.resolve(OLD));
-        create(ballot().withDamage(Ballot.UNKNOWN));
+        FileDisk.deleteDirectory(folder.resolve(OLD));
+        create(ballot().withCorruption(Ballot.UNKNOWN));
         // Of two damaged logs the first one is kept. The content of the second one came from other
         // members.
         move(DATABASE, Files.exists(folder.resolve(DAMAGED)) ? OLD : DAMAGED);
         move(NEW, DATABASE);
-        FileDisk.deleteFolder(folder.resolve(OLD));
+        FileDisk.deleteDirectory(folder.resolve(OLD));
     }
 
     /// The ballot of the damaged log, if it can be read. It may be an old one, and so may the end
@@ -114,8 +114,8 @@ public final class RocksLogFiles implements LogFiles {
     }
 
     @Override
-    public void deleteDamaged() throws IOException {
-        FileDisk.deleteFolder(folder.resolve(DAMAGED));
+    public void deleteQuarantined() throws IOException {
+        FileDisk.deleteDirectory(folder.resolve(DAMAGED));
     }
 
     void markUnusable(String reason) throws IOException {

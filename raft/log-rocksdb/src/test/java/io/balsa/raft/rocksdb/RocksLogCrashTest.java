@@ -1,12 +1,12 @@
 package io.balsa.raft.rocksdb;
 
 import io.balsa.raft.log.LogStore;
-import io.balsa.raft.testkit.contract.LogFolderCrashContract;
+import io.balsa.raft.testkit.contract.LogDirectoryCrashContract;
 
 import java.io.IOException;
 import java.nio.file.Path;
 
-class RocksLogCrashTest extends LogFolderCrashContract {
+class RocksLogCrashTest extends LogDirectoryCrashContract {
     @Override
     protected LogStore open(Path folder) throws IOException {
         RocksLibrary.load();

@@ -127,7 +127,7 @@ class RocksLogFilesTest {
         lose("CURRENT");
         try (var stores = repair()) {
             assertThat(stores.repairs()).singleElement().asString().contains("Set aside");
-            assertNew(stores.log(), Ballot.NONE.withDamage(Ballot.UNKNOWN));
+            assertNew(stores.log(), Ballot.NONE.withCorruption(Ballot.UNKNOWN));
         }
         assertThat(folder.resolve("log/database.damaged")).exists();
         try (var stores = repair()) {
@@ -147,7 +147,7 @@ class RocksLogFilesTest {
     void keepsTheBallotIfItCanBeRead() throws IOException {
         files.replace();
         try (var log = files.open()) {
-            assertNew(log, BALLOT.withDamage(Ballot.UNKNOWN));
+            assertNew(log, BALLOT.withCorruption(Ballot.UNKNOWN));
         }
     }
 
@@ -156,7 +156,7 @@ class RocksLogFilesTest {
         files.replace();
         Files.move(database(), folder.resolve("log/database.new"));
         try (var log = files.open()) {
-            assertNew(log, BALLOT.withDamage(Ballot.UNKNOWN));
+            assertNew(log, BALLOT.withCorruption(Ballot.UNKNOWN));
         }
     }
 

@@ -78,7 +78,7 @@ public final class GroupMembership {
     /// committed.
     ///
     /// Fails with [RaftException.ChangeRefused] and a reason if the change is unsafe or impossible.
-    /// If the reason is [io.balsa.raft.core.ChangeRefusal.LeadershipLost], the next leader may
+    /// If the reason is [io.balsa.raft.core.ChangeRejection.LeadershipLost], the next leader may
     /// still complete the change: look at the state, then ask again.
     ///
     /// @param expected the entry of the membership that you looked at; if the membership has
@@ -141,8 +141,8 @@ public final class GroupMembership {
     /// Waits until `member` is at most `lagEntriesMax` entries behind the end of the leader's log.
     ///
     /// Fails with [RaftException.ChangeRefused] as soon as waiting makes no sense: if the leader
-    /// stops leading ([io.balsa.raft.core.ChangeRefusal.LeadershipLost]), or if the group does not
-    /// have that member. Fails with [RaftException.TimedOut] if it takes too long.
+    /// stops leading ([io.balsa.raft.core.ChangeRejection.LeadershipLost]), or if the group does
+    /// not have that member. Fails with [RaftException.TimedOut] if it takes too long.
     ///
     /// @param onProgress told about the progress of the log or of the snapshot if this member
     ///   leads, on the member's event loop, so it must be fast

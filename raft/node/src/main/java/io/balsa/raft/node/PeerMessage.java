@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static io.balsa.raft.core.Check.check;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
@@ -147,7 +147,7 @@ public sealed interface PeerMessage {
         record Done(MembershipEntry membership) implements ChangeOutcome {}
 
         /// It was refused, or its outcome is unknown: the reason says which.
-        record Refused(ChangeRefusal reason) implements ChangeOutcome {}
+        record Refused(ChangeRejection reason) implements ChangeOutcome {}
     }
 
     /// A part of a snapshot from the leader of `term`. It identifies the snapshot, because the

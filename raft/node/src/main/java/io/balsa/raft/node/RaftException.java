@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 
 import org.jspecify.annotations.Nullable;
 
@@ -101,15 +101,15 @@ public abstract sealed class RaftException extends Exception {
     public static final class ChangeRefused extends RaftException {
         private static final long serialVersionUID = 1;
 
-        private final transient @Nullable ChangeRefusal reason;
+        private final transient @Nullable ChangeRejection reason;
 
-        public ChangeRefused(ChangeRefusal reason, String message) {
-            super(message, reason instanceof ChangeRefusal.LeadershipLost);
+        public ChangeRefused(ChangeRejection reason, String message) {
+            super(message, reason instanceof ChangeRejection.LeadershipLost);
             this.reason = reason;
         }
 
         /// The reason, for programs.
-        public ChangeRefusal reason() {
+        public ChangeRejection reason() {
             return requireNonNull(reason, "an exception does not travel");
         }
     }

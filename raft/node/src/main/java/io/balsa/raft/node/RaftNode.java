@@ -1,6 +1,6 @@
 package io.balsa.raft.node;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.loop.RequestAdmission;
@@ -230,7 +230,7 @@ public final class RaftNode<R> implements AutoCloseable {
 
     private static boolean isUnderWay(Throwable refusal) {
         return refusal instanceof RaftException.ChangeRefused refused
-                && refused.reason() instanceof ChangeRefusal.Transferring;
+                && refused.reason() instanceof ChangeRejection.Transferring;
     }
 
     /// Ends the member, and closes its stores and its link. Open requests fail with

@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.node.GroupMembership.CatchUpProgress;
@@ -38,7 +38,7 @@ class CatchUpWaitTest {
         return caughtUp;
     }
 
-    private static ChangeRefusal reason(CompletableFuture<?> refused) {
+    private static ChangeRejection reason(CompletableFuture<?> refused) {
         assertThat(refused).isCompletedExceptionally();
         return ((RaftException.ChangeRefused) refused.exceptionNow()).reason();
     }
@@ -72,7 +72,7 @@ class CatchUpWaitTest {
         assertThat(caughtUp).isCompleted();
         assertThat(await(2, MemberId.of(1))).isCompleted();
         assertThat(reason(await(2, MemberId.of(9))))
-                .isEqualTo(new ChangeRefusal.UnknownMember(MemberId.of(9)));
+                .isEqualTo(new ChangeRejection.UnknownMember(MemberId.of(9)));
     }
 
     @Test
@@ -95,14 +95,15 @@ class CatchUpWaitTest {
         group.cut(1);
         group.pass(4 * ManualClockGroup.TIMING.electionMaxNanos());
 
-        assertThat(reason(caughtUp)).isEqualTo(new ChangeRefusal.LeadershipLost());
+        assertThat(reason(caughtUp)).isEqualTo(new ChangeRejection.LeadershipLost());
     }
 
     @Test
     void isRefusedForAMemberThatTheGroupDoesNotHave() {
         var stranger = MemberId.of(9);
 
-        assertThat(reason(await(1, stranger))).isEqualTo(new ChangeRefusal.UnknownMember(stranger));
+        assertThat(reason(await(1, stranger)))
+                .isEqualTo(new ChangeRejection.UnknownMember(stranger));
     }
 
     @Test
@@ -114,7 +115,7 @@ class CatchUpWaitTest {
 
         assertThat(transferred).isCompleted();
         assertThat(group.leaderBesides(1)).isNotZero();
-        assertThat(reason(caughtUp)).isEqualTo(new ChangeRefusal.LeadershipLost());
+        assertThat(reason(caughtUp)).isEqualTo(new ChangeRejection.LeadershipLost());
         assertThat(caughtUp.exceptionNow()).hasMessageContaining("how far member 4 is");
     }
 
@@ -131,7 +132,7 @@ class CatchUpWaitTest {
         group.run();
 
         assertThat(removed).isCompleted();
-        assertThat(reason(caughtUp)).isEqualTo(new ChangeRefusal.UnknownMember(LEARNER));
+        assertThat(reason(caughtUp)).isEqualTo(new ChangeRejection.UnknownMember(LEARNER));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
@@ -57,7 +57,7 @@ class ForwardedChangesTest {
                         refused ->
                                 assertThat(refused.reason())
                                         .isEqualTo(
-                                                new ChangeRefusal.UnknownMember(MemberId.of(9))));
+                                                new ChangeRejection.UnknownMember(MemberId.of(9))));
     }
 
     @Test
@@ -101,7 +101,7 @@ class ForwardedChangesTest {
                         RaftException.ChangeRefused.class,
                         refused ->
                                 assertThat(refused.reason())
-                                        .isEqualTo(new ChangeRefusal.NotCaughtUp(NEW)));
+                                        .isEqualTo(new ChangeRejection.NotCaughtUp(NEW)));
     }
 
     @Test

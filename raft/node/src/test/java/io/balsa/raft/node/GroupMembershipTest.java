@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
@@ -43,7 +43,7 @@ class GroupMembershipTest {
             node.await().role(Role.Leader.class, LocalGroup.LONG).join();
 
             assertThat(reason(node.membership().found(one)))
-                    .isEqualTo(new ChangeRefusal.GroupExists(new EntryId(1, 1)));
+                    .isEqualTo(new ChangeRejection.GroupExists(new EntryId(1, 1)));
         }
     }
 
@@ -53,7 +53,7 @@ class GroupMembershipTest {
             var node = strangers.start(2, null, new ThreadRuntime("member-2"));
 
             assertThat(reason(node.membership().found(LocalGroup.voters(1))))
-                    .isEqualTo(new ChangeRefusal.NotAFounder(MemberId.of(2)));
+                    .isEqualTo(new ChangeRejection.NotAnInitialVoter(MemberId.of(2)));
             assertThat(node.state().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
             node.close();
             assertThat(node.membership().found(LocalGroup.voters(2)).exceptionNow())
@@ -132,7 +132,8 @@ class GroupMembershipTest {
                         LocalGroup.voters(5).addresses().tailMap(NEW), false);
         var refused = group.leader().membership().change(add, new EntryId(1, 99));
 
-        assertThat(reason(refused)).isEqualTo(new ChangeRefusal.MovedOn(new EntryId(1, 1)));
+        assertThat(reason(refused))
+                .isEqualTo(new ChangeRejection.MembershipMismatch(new EntryId(1, 1)));
         assertThat(refused.exceptionNow()).hasMessageContaining("that of entry 1/1 now");
     }
 
@@ -154,7 +155,7 @@ class GroupMembershipTest {
         var leader = group.leader().state().member();
         var refused = group.follower().membership().handOverLeadership();
 
-        assertThat(reason(refused)).isEqualTo(new ChangeRefusal.NotLeader(leader));
+        assertThat(reason(refused)).isEqualTo(new ChangeRejection.NotLeader(leader));
         assertThat(refused.exceptionNow())
                 .hasMessageContaining("ask member " + leader + " at in process");
     }
@@ -181,14 +182,14 @@ class GroupMembershipTest {
                                 membership.change(
                                         new MembershipChange.RemoveVoters(
                                                 members(1, 2, 3), false))))
-                .isEqualTo(new ChangeRefusal.EmptyMembership());
+                .isEqualTo(new ChangeRejection.EmptyMembership());
         assertThat(reason(membership.change(new MembershipChange.Promote(members(7)))))
-                .isEqualTo(new ChangeRefusal.UnknownMember(MemberId.of(7)));
+                .isEqualTo(new ChangeRejection.UnknownMember(MemberId.of(7)));
         membership.change(new MembershipChange.RemoveLearners(members(4))).join();
         assertThat(reason(membership.addLearner(NEW, "somewhere", false)))
-                .isEqualTo(new ChangeRefusal.ReusedId(NEW));
+                .isEqualTo(new ChangeRejection.ReusedId(NEW));
         assertThat(reason(membership.transferLeadership(MemberId.of(9))))
-                .isEqualTo(new ChangeRefusal.NotAVoter(MemberId.of(9)));
+                .isEqualTo(new ChangeRejection.NotAVoter(MemberId.of(9)));
     }
 
     /// An entry could not hold it.
@@ -294,7 +295,7 @@ class GroupMembershipTest {
         return members;
     }
 
-    private static ChangeRefusal reason(CompletableFuture<?> refused) {
+    private static ChangeRejection reason(CompletableFuture<?> refused) {
         assertThat(refused).failsWithin(LocalGroup.LONG);
         return Stream.of(refused.exceptionNow())
                 .map(RaftException.ChangeRefused.class::cast)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.FollowerProgress.Phase;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
@@ -77,7 +77,7 @@ class LostDiskTest {
             for (var id : List.of(leader.state().member(), MemberId.of(9))) {
                 assertRefused(
                         member.membership().allowNextRevert(id, true),
-                        ChangeRefusal.UnknownMember.class);
+                        ChangeRejection.UnknownMember.class);
             }
         }
     }
@@ -88,7 +88,7 @@ class LostDiskTest {
     }
 
     private static void assertRefused(
-            CompletableFuture<Void> answer, Class<? extends ChangeRefusal> reason) {
+            CompletableFuture<Void> answer, Class<? extends ChangeRejection> reason) {
         assertThatThrownBy(answer::join)
                 .isInstanceOf(CompletionException.class)
                 .cause()

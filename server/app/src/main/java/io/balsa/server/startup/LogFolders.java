@@ -75,7 +75,7 @@ public final class LogFolders {
     /// missing.
     void copy(LogStore log, LogKind kind) throws IOException {
         var unfinished = path(kind, UNFINISHED);
-        FileDisk.deleteFolder(unfinished);
+        FileDisk.deleteDirectory(unfinished);
         var files =
                 switch (kind) {
                     case SEGMENTED -> new SegmentFiles(FileDisk.open(unfinished), segmentBytes);
@@ -84,7 +84,7 @@ public final class LogFolders {
         try (var copy = files.open()) {
             copy(log, copy);
         }
-        FileDisk.deleteFolder(path(kind, ""));
+        FileDisk.deleteDirectory(path(kind, ""));
         move(unfinished, path(kind, ""));
     }
 
@@ -106,11 +106,11 @@ public final class LogFolders {
     /// Deletes logs of other kinds, and what a crash has left of them.
     void keepOnly(LogKind kept) throws IOException {
         for (var kind : LogKind.values()) {
-            FileDisk.deleteFolder(path(kind, UNFINISHED));
-            FileDisk.deleteFolder(path(kind, LEFT));
+            FileDisk.deleteDirectory(path(kind, UNFINISHED));
+            FileDisk.deleteDirectory(path(kind, LEFT));
             if (kind != kept && Files.exists(path(kind, ""))) {
                 move(path(kind, ""), path(kind, LEFT));
-                FileDisk.deleteFolder(path(kind, LEFT));
+                FileDisk.deleteDirectory(path(kind, LEFT));
             }
         }
     }

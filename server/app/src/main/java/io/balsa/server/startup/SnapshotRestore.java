@@ -72,11 +72,11 @@ public final class SnapshotRestore {
             check(options, snapshot.revision());
             var content =
                     new Changed(snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
-            FileDisk.deleteFolder(unfinished);
+            FileDisk.deleteDirectory(unfinished);
             try {
                 create(unfinished, content, config, progress);
             } catch (StartException | IOException | RuntimeException failure) {
-                FileDisk.deleteFolder(unfinished);
+                FileDisk.deleteDirectory(unfinished);
                 throw failure;
             }
             Files.deleteIfExists(folder); // It is empty.

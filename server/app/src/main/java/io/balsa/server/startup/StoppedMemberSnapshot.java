@@ -60,7 +60,7 @@ public final class StoppedMemberSnapshot {
 
     private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
         var folder = Files.createTempDirectory(parent, "balsa-pairs-");
-        Closeable deletion = () -> FileDisk.deleteFolder(folder);
+        Closeable deletion = () -> FileDisk.deleteDirectory(folder);
         parts.keep(deletion);
         return StoreOpener.onDisk(folder, true, parts);
     }

@@ -24,7 +24,7 @@ final class StoreOpener {
     static KvStore open(ServerConfig config, Path folder, OpenResources parts)
             throws StartException {
         try {
-            FileDisk.deleteFolder(folder);
+            FileDisk.deleteDirectory(folder);
             if (config.storage().engine() == Engine.MEMORY) {
                 return new KvStore();
             }

@@ -207,8 +207,8 @@ class DataCommandTest {
 
     @Test
     void savesNothingOfAMemberThatWasWiped() throws IOException {
-        FileDisk.deleteFolder(Path.of(data, "log"));
-        FileDisk.deleteFolder(Path.of(data, "snapshots"));
+        FileDisk.deleteDirectory(Path.of(data, "log"));
+        FileDisk.deleteDirectory(Path.of(data, "snapshots"));
         var file = folder.resolve("saved.db").toString();
 
         assertThat(CliRunner.run("data", "snapshot", data, file).err())
@@ -231,7 +231,7 @@ class DataCommandTest {
 
     @Test
     void noticesThatTheLogIsGone() throws IOException {
-        FileDisk.deleteFolder(Path.of(data, "log"));
+        FileDisk.deleteDirectory(Path.of(data, "log"));
 
         assertThat(CliRunner.run("data", "verify", data).out())
                 .endsWith("the others send what it lacks.\n");

@@ -96,7 +96,7 @@ final class ClientHistory {
             return answer;
         } catch (CallFailure failure) {
             if (!failure.mayHaveHappened()) {
-                callOff(number);
+                discard(number);
             }
             throw failure;
         }
@@ -127,8 +127,8 @@ final class ClientHistory {
         registers.end(number, answer, System.nanoTime());
     }
 
-    private synchronized void callOff(int number) {
-        registers.callOff(number);
+    private synchronized void discard(int number) {
+        registers.discard(number);
     }
 
     private synchronized void note(Set<String> receipts, String key) {

@@ -66,7 +66,7 @@ public record Bounds(
                     case ADD_A_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED");
                     case REMOVE_A_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED", "Removed");
                     case TRANSFER -> List.of("TimeoutNow");
-                    case A_READ -> List.of("ReadAsked", "ReadAnswered", "HeartbeatAnswer");
+                    case A_READ -> List.of("ReadAsked", "ReadAnswered", "HeartbeatResponse");
                     case A_READ_OF_ANYBODY ->
                             List.of("ReadAsked", "ReadAnswered", "RequestReadIndex", "ReadIndex");
                     case A_LOST_DISK -> List.of("Proven");

@@ -18,7 +18,7 @@ record SentMessage(MemberId from, MemberId to, Message message, long deadFrom)
             case Message.Vote _,
                     Message.Appended _,
                     Message.Conflict _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.RequestReadIndex _,
                     Message.ReadIndex _ ->
                     message.term() + 1;

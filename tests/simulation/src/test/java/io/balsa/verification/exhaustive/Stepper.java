@@ -254,7 +254,8 @@ final class Stepper {
                     noteVote(term, send.to());
                 }
                 case Message.Appended(_, var matched, _, _) -> checkLogIsOnDisk(matched);
-                case Message.HeartbeatAnswer(_, var matched, _, _, _) -> checkLogIsOnDisk(matched);
+                case Message.HeartbeatResponse(_, var matched, _, _, _) ->
+                        checkLogIsOnDisk(matched);
                 default -> {}
             }
             items.add(new SentMessage(self, send.to(), message));

@@ -16,7 +16,7 @@ import java.util.List;
 /// Bit rot and lost and misdirected writes at random places, while everything else goes wrong, too.
 class DamageSimulationTest {
     private static final SystemUnderTest<?> BALSA =
-            SystemUnderTest.of(KvRegisters::new).withDamagedFiles();
+            SystemUnderTest.of(KvRegisters::new).withFileCorruption();
     private static final Path TRACES = Path.of("target", "damage-simulation");
     private static final int SEEDS = 40;
 

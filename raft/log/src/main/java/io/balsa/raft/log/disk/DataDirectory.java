@@ -254,7 +254,7 @@ public final class DataDirectory implements AutoCloseable {
     private void giveBack() throws IOException {
         if (isNew) {
             for (var disk : disks) {
-                FileDisk.deleteFolder(folder.resolve(disk));
+                FileDisk.deleteDirectory(folder.resolve(disk));
             }
             Files.deleteIfExists(folder.resolve(FORMAT));
             FileDisk.sync(folder);

@@ -247,11 +247,11 @@ public final class FileDisk implements Disk {
 
     /// Deletes a folder with all that is in it, if it exists. Not durable before [#sync] of the
     /// folder above.
-    public static void deleteFolder(Path folder) throws IOException {
+    public static void deleteDirectory(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 for (var file : files.toList()) {
-                    deleteFolder(file);
+                    deleteDirectory(file);
                 }
             }
         }

@@ -21,5 +21,5 @@ public interface LogFiles {
     void replace() throws IOException;
 
     /// Deletes the files that were set aside.
-    void deleteDamaged() throws IOException;
+    void deleteQuarantined() throws IOException;
 }

@@ -3,8 +3,8 @@ package io.balsa.raft.log.repair;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.disk.DamagedFiles;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
@@ -89,8 +89,8 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         try {
             stores.verify();
             if (!stores.log.recovery().ballot().unproven()) {
-                log.deleteDamaged();
-                DamagedFiles.delete(snapshots);
+                log.deleteQuarantined();
+                QuarantinedFiles.delete(snapshots);
             }
             return stores;
         } catch (IOException | RuntimeException failure) {

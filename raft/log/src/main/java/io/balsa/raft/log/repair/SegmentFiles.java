@@ -1,8 +1,8 @@
 package io.balsa.raft.log.repair;
 
 import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.disk.DamagedFiles;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 
 import java.io.IOException;
@@ -22,7 +22,7 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
     }
 
     @Override
-    public void deleteDamaged() throws IOException {
-        DamagedFiles.delete(disk);
+    public void deleteQuarantined() throws IOException {
+        QuarantinedFiles.delete(disk);
     }
 }

@@ -8,8 +8,8 @@ import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.CorruptLogException;
-import io.balsa.raft.log.disk.DamagedFiles;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,10 +75,10 @@ final class BallotFile implements AutoCloseable {
         if (exists(disk)) {
             try (var file = open(disk)) {
                 var isFirst = !file.current.repairing();
-                var noted = file.current.withDamage(last);
+                var noted = file.current.withCorruption(last);
                 noteLost(disk, requireNonNull(noted.lost()));
                 if (isFirst) {
-                    DamagedFiles.delete(disk);
+                    QuarantinedFiles.delete(disk);
                     file.write(noted);
                 }
                 return;
@@ -87,7 +87,8 @@ final class BallotFile implements AutoCloseable {
             }
         }
         noteLost(disk, Ballot.UNKNOWN);
-        TwoCopyFile.create(disk, TITLE, encoded(Ballot.NONE.withDamage(Ballot.UNKNOWN))).close();
+        TwoCopyFile.create(disk, TITLE, encoded(Ballot.NONE.withCorruption(Ballot.UNKNOWN)))
+                .close();
     }
 
     /// This counts only while the ballot says that something was lost.

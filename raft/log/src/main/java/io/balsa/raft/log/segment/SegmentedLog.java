@@ -8,8 +8,8 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.RecoveredLog;
-import io.balsa.raft.log.disk.DamagedFiles;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +143,7 @@ public final class SegmentedLog implements LogStore {
     public static void replace(Disk disk, int segmentBytes) throws IOException {
         UnusableMarkerFile.check(disk);
         BallotFile.noteDamage(disk, DamagedLogEnd.of(disk));
-        DamagedFiles.setAside(disk, name -> Segment.isName(name) || LogBaseFile.isName(name));
+        QuarantinedFiles.setAside(disk, name -> Segment.isName(name) || LogBaseFile.isName(name));
         createFirstSegment(disk, segmentBytes);
     }
 

@@ -213,7 +213,7 @@ public final class MemorySnapshots implements SnapshotStore {
             var content = bytes.toByteArray();
             if (checksum(content) != id.checksum()) {
                 drop(this);
-                throw SnapshotRules.notWhatWasNamed(id, checksum(content));
+                throw SnapshotRules.checksumMismatch(id, checksum(content));
             }
             synchronized (lock) {
                 publish(metadata, id, content);

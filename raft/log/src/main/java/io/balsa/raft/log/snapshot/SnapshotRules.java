@@ -70,7 +70,7 @@ public final class SnapshotRules {
     }
 
     /// The error for received bytes whose checksum is not that of the snapshot.
-    public static CorruptSnapshotException notWhatWasNamed(SnapshotId id, int checksum) {
+    public static CorruptSnapshotException checksumMismatch(SnapshotId id, int checksum) {
         return new CorruptSnapshotException(
                 ("what was received of the snapshot %s has the checksum %08x: it was changed on"
                                 + " the way, or its sender's is damaged; it was dropped")

@@ -1,11 +1,11 @@
 package io.balsa.raft.node.apply;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Refusal;
 import io.balsa.raft.node.RaftException;
 
-/// What a caller is told of a [Refusal] or a [ChangeRefusal].
+/// What a caller is told of a [Refusal] or a [ChangeRejection].
 public final class RefusalExceptions {
     private RefusalExceptions() {}
 
@@ -59,95 +59,95 @@ public final class RefusalExceptions {
     }
 
     public static RaftException.ChangeRefused asException(
-            ChangeRefusal reason, Membership membership) {
+            ChangeRejection reason, Membership membership) {
         return new RaftException.ChangeRefused(reason, sentence(reason, membership));
     }
 
-    private static String sentence(ChangeRefusal reason, Membership membership) {
+    private static String sentence(ChangeRejection reason, Membership membership) {
         return switch (reason) {
-            case ChangeRefusal.NotLeader(var leader) ->
+            case ChangeRejection.NotLeader(var leader) ->
                     leader == null
                             ? "only the leader can do this, and none is known at the moment; try"
                                     + " again soon"
                             : "only the leader can do this: ask member %s at %s"
                                     .formatted(leader, membership.addresses().get(leader));
-            case ChangeRefusal.NotReady() ->
+            case ChangeRejection.NotReady() ->
                     "the leader has just begun to lead and does not know the others yet; try again"
                             + " soon";
-            case ChangeRefusal.InProgress(var id) ->
+            case ChangeRejection.InProgress(var id) ->
                     "the change that began with entry %s is not complete; wait for it, then look at"
                                     .formatted(id)
                             + " the membership again";
-            case ChangeRefusal.TooManyUnaltered(var limit) ->
+            case ChangeRejection.TooManyNoOpChanges(var limit) ->
                     ("too many changes that alter nothing wait for a quorum (unalteredChangesMax ="
                                     + " %d); wait for these, then ask again")
                             .formatted(limit);
-            case ChangeRefusal.MovedOn(var actual) ->
+            case ChangeRejection.MembershipMismatch(var actual) ->
                     "the membership is not the expected one any more, it is that of entry %s now;"
                                     .formatted(actual)
                             + " look at it again";
-            case ChangeRefusal.GroupExists(var id) ->
+            case ChangeRejection.GroupExists(var id) ->
                     "this member belongs to a group already, with the membership of entry %s"
                             .formatted(id);
-            case ChangeRefusal.EmptyMembership() ->
+            case ChangeRejection.EmptyMembership() ->
                     "no voter would be left, and with none the group could decide nothing any more";
-            case ChangeRefusal.NoMajorityLeft(var answering, var voters) ->
+            case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
                     ("of the %d voters that there would be, only %d answer, which is no majority;"
                                     + " start the others first")
                             .formatted(voters, answering);
-            case ChangeRefusal.AboutMember about -> sentence(about);
-            case ChangeRefusal.AboutTransfer about -> sentence(about);
-            case ChangeRefusal.LeadershipLost() ->
+            case ChangeRejection.MemberRelated about -> sentence(about);
+            case ChangeRejection.TransferRelated about -> sentence(about);
+            case ChangeRejection.LeadershipLost() ->
                     "the leader stopped leading; the next one may complete the change or take it"
                             + " back, and leaves those learners that it still waited for: look at"
                             + " the membership, then ask again if need be";
         };
     }
 
-    private static String sentence(ChangeRefusal.AboutTransfer reason) {
+    private static String sentence(ChangeRejection.TransferRelated reason) {
         return switch (reason) {
-            case ChangeRefusal.Transferring(var to) ->
+            case ChangeRejection.Transferring(var to) ->
                     "leadership is being handed over to member %s; ask that one, soon"
                             .formatted(to);
-            case ChangeRefusal.TransferTimedOut(var to) ->
+            case ChangeRejection.TransferTimedOut(var to) ->
                     "member %s did not take over in time; the leader is the same as before"
                             .formatted(to);
-            case ChangeRefusal.NoQuorumToElect() ->
+            case ChangeRejection.NoQuorumToElect() ->
                     "the leader's disk takes no writes, and without it too few members could write"
                             + " to elect another leader; it goes on leading. Mend its disk, or"
                             + " start members that are down, then ask again";
         };
     }
 
-    private static String sentence(ChangeRefusal.AboutMember reason) {
+    private static String sentence(ChangeRejection.MemberRelated reason) {
         return switch (reason) {
-            case ChangeRefusal.UnknownMember(var member) ->
+            case ChangeRejection.UnknownMember(var member) ->
                     ("the group has no member %s, or it does not have the role that the change "
                                     + "needs")
                             .formatted(member);
-            case ChangeRefusal.MemberExists(var member) ->
+            case ChangeRejection.MemberExists(var member) ->
                     "the group has a member %s already, elsewhere or as a voter; if it moved,"
                                     .formatted(member)
                             + " change its address";
-            case ChangeRefusal.ReusedId(var member) ->
+            case ChangeRejection.ReusedId(var member) ->
                     "the id %s belonged to a member that was removed, and is never used again; give"
                                     .formatted(member)
                             + " the new member another one";
-            case ChangeRefusal.NotCaughtUp(var member) ->
+            case ChangeRejection.NotCaughtUp(var member) ->
                     "member %s lacks entries or does not answer, so it is a learner for now; ask"
                                     .formatted(member)
                             + " again when it is up to date";
-            case ChangeRefusal.CancelledByRemoval(var member) ->
+            case ChangeRejection.CancelledByRemoval(var member) ->
                     "the change waited for member %s to catch up, and is off since somebody removed"
                                     .formatted(member)
                             + " it; look at the membership again";
-            case ChangeRefusal.NotAFounder(var member) ->
+            case ChangeRejection.NotAnInitialVoter(var member) ->
                     "member %s is no voter of the first membership; tell one that is"
                             .formatted(member);
-            case ChangeRefusal.NotAVoter(var member) ->
+            case ChangeRejection.NotAVoter(var member) ->
                     "member %s does not vote, so it cannot lead; make it a voter first"
                             .formatted(member);
-            case ChangeRefusal.TooFarBehind(var member) ->
+            case ChangeRejection.TooFarBehind(var member) ->
                     "member %s does not answer or lacks too many entries to lead; wait until it has"
                                     .formatted(member)
                             + " caught up, or name another one";

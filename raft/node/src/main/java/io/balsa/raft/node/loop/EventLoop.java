@@ -1,6 +1,6 @@
 package io.balsa.raft.node.loop;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.core.EntryId;
@@ -263,7 +263,7 @@ final class EventLoop<R> {
             forwardedChanges.forward(item.what(), leader, item.answer(), now);
         } else if (item.what() instanceof PeerMessage.GroupChange.CatchUp) {
             // The leader was another one a moment ago, or this one leads now.
-            var lost = new PeerMessage.ChangeOutcome.Refused(new ChangeRefusal.LeadershipLost());
+            var lost = new PeerMessage.ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
             changes.reply(changes.answering(item.answer(), lost));
         } else {
             step(changes.change(item.what(), item.answer()));
@@ -282,7 +282,7 @@ final class EventLoop<R> {
             case PeerMessage.Protocol protocol when !protocol.isWhole() ->
                     LOG.warn("dropped a message of member {} whose entries do not fit it", from);
             case PeerMessage.Protocol(var protocol, var entries) -> {
-                if (raft.isBeyondReason(protocol.term())) {
+                if (raft.isImplausibleTerm(protocol.term())) {
                     operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
                 }
                 step(new Event.Received(from, protocol));
@@ -322,11 +322,11 @@ final class EventLoop<R> {
             case Send send -> log.send(send);
             case Effect.Commit(var index) -> proposals.onCommit(index, log.commit(index));
             case Effect.ReadAt(var read, var index) -> reads.onReadAt(read, index);
-            case Effect.RefuseRead(var read, var reason) -> reads.onRefuse(read, reason);
+            case Effect.RejectRead(var read, var reason) -> reads.onRefuse(read, reason);
             case Effect.ChangeDone done -> changes.onDone(done);
-            case Effect.RefuseChange refused -> changes.onRefuse(refused);
+            case Effect.RejectChange refused -> changes.onRefuse(refused);
             case Effect.TransferDone done -> changes.onDone(done);
-            case Effect.RefuseTransfer refused -> changes.onRefuse(refused);
+            case Effect.RejectTransfer refused -> changes.onRefuse(refused);
             case Effect.RevertNoted noted -> changes.onDone(noted);
             case Effect.Restore(var snapshot) -> log.restore(snapshot);
             case Effect.Purge(var through) -> log.purge(through);

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.loop;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
@@ -143,7 +143,7 @@ final class ForwardedChanges {
 
     private Runnable givingUp(Waiting mine) {
         if (mine.request.what() instanceof GroupChange.CatchUp) {
-            var lost = new ChangeOutcome.Refused(new ChangeRefusal.LeadershipLost());
+            var lost = new ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
             return changes.answering(mine.answer, lost);
         }
         var unknown =
@@ -200,10 +200,10 @@ final class ForwardedChanges {
     /// Nothing needs to be remembered of those who wait, because they ask again.
     private ChangeOutcome caughtUp(MemberId member, long lagEntriesMax) {
         if (!(raft.role() instanceof Role.Leader)) {
-            return new ChangeOutcome.Refused(new ChangeRefusal.LeadershipLost());
+            return new ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
         }
         if (!raft.membership().isMember(member)) {
-            return new ChangeOutcome.Refused(new ChangeRefusal.UnknownMember(member));
+            return new ChangeOutcome.Refused(new ChangeRejection.UnknownMember(member));
         }
         var last = raft.lastEntry().index();
         var matched = raft.matched().getOrDefault(member, member.equals(raft.leader()) ? last : 0L);

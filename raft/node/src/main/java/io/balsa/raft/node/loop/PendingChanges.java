@@ -1,6 +1,6 @@
 package io.balsa.raft.node.loop;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MembershipEntry;
@@ -79,7 +79,7 @@ final class PendingChanges {
         };
     }
 
-    private Runnable failing(CompletableFuture<?> answer, ChangeRefusal reason) {
+    private Runnable failing(CompletableFuture<?> answer, ChangeRejection reason) {
         var refusal = RefusalExceptions.asException(reason, raft.membership());
         return () -> answer.completeExceptionally(refusal);
     }
@@ -104,7 +104,7 @@ final class PendingChanges {
                 new ChangeOutcome.Done(new MembershipEntry(done.id(), done.membership())));
     }
 
-    void onRefuse(Effect.RefuseChange refused) {
+    void onRefuse(Effect.RejectChange refused) {
         var permission = permissions.remove(refused.change());
         if (permission != null) {
             answers.add(failing(permission, refused.reason()));
@@ -117,7 +117,7 @@ final class PendingChanges {
         end(done.transfer(), new ChangeOutcome.Done(raft.membershipEntry()));
     }
 
-    void onRefuse(Effect.RefuseTransfer refused) {
+    void onRefuse(Effect.RejectTransfer refused) {
         end(refused.transfer(), new ChangeOutcome.Refused(refused.reason()));
     }
 

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.read;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.GroupMembership.CatchUpProgress;
@@ -45,16 +45,16 @@ public final class CatchUpWait {
         if (!(state.role() instanceof Role.Leader)) {
             return hasLed
                     ? new RaftException.ChangeRefused(
-                            new ChangeRefusal.LeadershipLost(),
+                            new ChangeRejection.LeadershipLost(),
                             "this member does not lead any more, so it cannot tell how far"
                                     + " member %s is; ask the next leader".formatted(member))
                     : RefusalExceptions.asException(
-                            new ChangeRefusal.NotLeader(state.leader()), membership);
+                            new ChangeRejection.NotLeader(state.leader()), membership);
         }
         return membership.addresses().containsKey(member)
                 ? null
                 : RefusalExceptions.asException(
-                        new ChangeRefusal.UnknownMember(member), membership);
+                        new ChangeRejection.UnknownMember(member), membership);
     }
 
     private boolean isCaughtUp(RaftState state) {

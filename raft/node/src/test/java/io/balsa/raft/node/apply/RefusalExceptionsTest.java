@@ -2,7 +2,7 @@ package io.balsa.raft.node.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.node.LocalGroup;
 
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RefusalExceptionsTest {
     @Test
     void namesTheLimitAndWhatToDo() {
-        var refusal = new ChangeRefusal.TooManyUnaltered(1_024);
+        var refusal = new ChangeRejection.TooManyNoOpChanges(1_024);
 
         var told = RefusalExceptions.asException(refusal, LocalGroup.voters(3));
 

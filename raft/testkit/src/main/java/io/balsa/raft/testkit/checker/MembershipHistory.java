@@ -33,7 +33,7 @@ public final class MembershipHistory {
     }
 
     /// The membership before the last one.
-    public Membership lastButOne() {
+    public Membership previous() {
         return entries.size() < 2 ? Membership.NONE : entries.get(entries.size() - 2).membership();
     }
 

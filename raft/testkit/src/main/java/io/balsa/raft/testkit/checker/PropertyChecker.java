@@ -113,7 +113,7 @@ public final class PropertyChecker {
                     Message.Vote _,
                     Message.Appended _,
                     Message.Conflict _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.RequestReadIndex _,
                     Message.TimeoutNow _,
                     Message.Removed _,

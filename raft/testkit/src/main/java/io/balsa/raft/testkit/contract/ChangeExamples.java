@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
@@ -58,32 +58,33 @@ final class ChangeExamples {
                 new MembershipChange.ReplaceVoters(addresses(), true),
                 new MembershipChange.RemoveLearners(members()),
                 new MembershipChange.SetAddress(THREE, "elsewhere:2380"),
-                new MembershipChange.AtOnce(new MembershipChange.RemoveVoters(members(), false)));
+                new MembershipChange.Immediate(
+                        new MembershipChange.RemoveVoters(members(), false)));
     }
 
-    private static List<ChangeRefusal> refusals() {
+    private static List<ChangeRejection> refusals() {
         return List.of(
-                new ChangeRefusal.NotLeader(null),
-                new ChangeRefusal.NotLeader(THREE),
-                new ChangeRefusal.NotReady(),
-                new ChangeRefusal.InProgress(ENTRY),
-                new ChangeRefusal.TooManyUnaltered(1_024),
-                new ChangeRefusal.MovedOn(ENTRY),
-                new ChangeRefusal.GroupExists(ENTRY),
-                new ChangeRefusal.EmptyMembership(),
-                new ChangeRefusal.NoMajorityLeft(1, 2),
-                new ChangeRefusal.UnknownMember(THREE),
-                new ChangeRefusal.MemberExists(THREE),
-                new ChangeRefusal.ReusedId(THREE),
-                new ChangeRefusal.NotCaughtUp(THREE),
-                new ChangeRefusal.CancelledByRemoval(THREE),
-                new ChangeRefusal.NotAFounder(THREE),
-                new ChangeRefusal.NotAVoter(THREE),
-                new ChangeRefusal.TooFarBehind(THREE),
-                new ChangeRefusal.Transferring(THREE),
-                new ChangeRefusal.TransferTimedOut(THREE),
-                new ChangeRefusal.NoQuorumToElect(),
-                new ChangeRefusal.LeadershipLost());
+                new ChangeRejection.NotLeader(null),
+                new ChangeRejection.NotLeader(THREE),
+                new ChangeRejection.NotReady(),
+                new ChangeRejection.InProgress(ENTRY),
+                new ChangeRejection.TooManyNoOpChanges(1_024),
+                new ChangeRejection.MembershipMismatch(ENTRY),
+                new ChangeRejection.GroupExists(ENTRY),
+                new ChangeRejection.EmptyMembership(),
+                new ChangeRejection.NoMajorityLeft(1, 2),
+                new ChangeRejection.UnknownMember(THREE),
+                new ChangeRejection.MemberExists(THREE),
+                new ChangeRejection.ReusedId(THREE),
+                new ChangeRejection.NotCaughtUp(THREE),
+                new ChangeRejection.CancelledByRemoval(THREE),
+                new ChangeRejection.NotAnInitialVoter(THREE),
+                new ChangeRejection.NotAVoter(THREE),
+                new ChangeRejection.TooFarBehind(THREE),
+                new ChangeRejection.Transferring(THREE),
+                new ChangeRejection.TransferTimedOut(THREE),
+                new ChangeRejection.NoQuorumToElect(),
+                new ChangeRejection.LeadershipLost());
     }
 
     private static SortedMap<MemberId, String> addresses() {

@@ -104,7 +104,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
     private static boolean isDone(SimulatedDisk disk, Deed deed) throws IOException {
         try {
             deed.run(disk);
-            disk.keepPower();
+            disk.cancelPowerFailure();
             return true;
         } catch (IOException | UncheckedIOException failure) {
             if (disk.hasPower()) {

@@ -64,7 +64,7 @@ public abstract class LogStoreCrashContract {
     private boolean isLivedToItsEnd(LogWorkload life, SimulatedDisk disk) throws IOException {
         try {
             live(life, disk);
-            disk.keepPower();
+            disk.cancelPowerFailure();
             return true;
         } catch (PowerFailure expected) {
             return false;
@@ -243,7 +243,7 @@ public abstract class LogStoreCrashContract {
         for (var i = 0; i < 200; i++) {
             good += isAsItWas(life, disk) ? 1 : 0;
         }
-        assertThat(disk.spoiltReads()).isPositive();
+        assertThat(disk.faultyReads()).isPositive();
         assertThat(good).isPositive();
     }
 

@@ -89,7 +89,7 @@ public abstract class NetworkFaultsContract {
         for (int place = 3_000; place < 200_000; place += 19_973) {
             try (var network = network(250, 8)) {
                 var link = connect(network);
-                network.way(ONE, TWO).damageAfter(place);
+                network.way(ONE, TWO).corruptAfter(place);
                 var sent = ExampleMessages.entries(200, 1_000);
 
                 link.send(TWO, sent);

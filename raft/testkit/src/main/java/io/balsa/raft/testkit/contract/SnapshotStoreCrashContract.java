@@ -176,7 +176,7 @@ public abstract class SnapshotStoreCrashContract {
             }
         }
         assertThat(good).isBetween(20, 280);
-        assertThat(disk.spoiltReads()).isGreaterThan(20);
+        assertThat(disk.faultyReads()).isGreaterThan(20);
     }
 
     @Test

@@ -151,7 +151,7 @@ public abstract class TransportContract extends TransportLinksContract {
         var one = new Mailbox();
         var stranger = new Mailbox();
         network().open(ONE).join(FIRST, one);
-        var link = network().openStranger(TWO).join(FIRST, stranger);
+        var link = network().openInOtherCluster(TWO).join(FIRST, stranger);
 
         sendUntil("refused", link, ONE, () -> stranger.unreachable().contains(ONE));
 

@@ -1,6 +1,6 @@
 /// Tests for your own store, state machine or transport. Extend the class for its kind and
 /// implement how to open yours: [LogStoreContract] and [LogStoreCrashContract] (or
-/// [LogFolderCrashContract]) for a [io.balsa.raft.log.LogStore], [SnapshotStoreContract] and
+/// [LogDirectoryCrashContract]) for a [io.balsa.raft.log.LogStore], [SnapshotStoreContract] and
 /// [SnapshotStoreCrashContract] for a [io.balsa.raft.log.snapshot.SnapshotStore],
 /// [StateMachineContract] for a [io.balsa.raft.node.StateMachine], [DurableStateMachineContract]
 /// for one with files of its own, [TransportContract] for a [io.balsa.raft.node.Transport], and

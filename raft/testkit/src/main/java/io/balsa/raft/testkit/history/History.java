@@ -36,7 +36,7 @@ public final class History<I, O> {
     }
 
     /// Records that an operation did not happen and never will.
-    public void callOff(int number) {
+    public void discard(int number) {
         open(number);
         operations.set(number, null);
     }

@@ -43,7 +43,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /// Forwards connections to this port. Before the first call, they are refused.
-    public void pointTo(int port) {
+    public void forwardTo(int port) {
         targetPort = port;
     }
 
@@ -66,12 +66,12 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /// Flips one bit after this many bytes to the target; only once.
-    public void damageAfter(long bytes) {
+    public void corruptAfter(long bytes) {
         damageBytes = bytes;
     }
 
     /// From now on, nothing that a target answers arrives.
-    public void loseAnswers() {
+    public void dropResponses() {
         losesAnswers = true;
     }
 

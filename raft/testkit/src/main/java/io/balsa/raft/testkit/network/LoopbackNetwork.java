@@ -55,14 +55,14 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
         var transport = open(member, false, addresses(member));
         ways.forEach((way, proxy) -> {
             if (way.to().equals(member)) {
-                proxy.pointTo(port.applyAsInt(transport));
+                proxy.forwardTo(port.applyAsInt(transport));
             }
         });
         return transport;
     }
 
     @Override
-    public T openStranger(MemberId member) {
+    public T openInOtherCluster(MemberId member) {
         return open(member, true, addresses(member));
     }
 

@@ -49,7 +49,7 @@ public final class MemoryNetwork implements TransportNetwork {
 
     /// Other clusters have their own networks.
     @Override
-    public Transport openStranger(MemberId member) {
+    public Transport openInOtherCluster(MemberId member) {
         return new MemoryNetwork(messageBytesMax).open(member);
     }
 

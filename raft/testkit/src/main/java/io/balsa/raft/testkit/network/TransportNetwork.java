@@ -13,7 +13,7 @@ public interface TransportNetwork {
 
     /// Opens a transport that claims to be `member`, but belongs to another cluster, and sends to
     /// the members of this one.
-    Transport openStranger(MemberId member);
+    Transport openInOtherCluster(MemberId member);
 
     /// The address that `from` uses for `member` in [Transport.Link#members].
     String address(MemberId from, MemberId member);

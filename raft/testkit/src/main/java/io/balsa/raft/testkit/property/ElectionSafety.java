@@ -32,7 +32,7 @@ public final class ElectionSafety implements Property {
                     Message.Vote _,
                     Message.Appended _,
                     Message.Conflict _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.RequestReadIndex _,
                     Message.Removed _,
                     Message.Isolated _ -> {}

@@ -47,7 +47,7 @@ public final class LeadersAreVoters implements Property {
         var isCommitted = memberships.latestIndex() <= groupLogs.of(leader).commitKnown();
         var effective = memberships.latest();
         if (!effective.isVoter(leader)
-                && (isCommitted || !memberships.lastButOne().isVoter(leader))) {
+                && (isCommitted || !memberships.previous().isVoter(leader))) {
             throw new Violation(
                     getClass(), "%s leads and is no voter of %s".formatted(leader, effective));
         }

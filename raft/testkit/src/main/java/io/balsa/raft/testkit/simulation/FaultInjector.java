@@ -45,7 +45,7 @@ final class FaultInjector {
         for (var member : group.members()) {
             member.machine().setProcessingDelays(scenario.processingDelays());
             member.machine().setClockRate(1);
-            member.machine().disk().keepPower();
+            member.machine().disk().cancelPowerFailure();
             member.machine().disk().limitCapacity(Long.MAX_VALUE);
             member.machine().unhangDisk();
             member.mendReads();

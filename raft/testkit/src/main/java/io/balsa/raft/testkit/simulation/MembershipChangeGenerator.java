@@ -54,7 +54,7 @@ final class MembershipChangeGenerator {
                             ? null
                             : new MembershipChange.SetAddress(
                                     voters.get(random.nextInt(voters.size())), newAddress());
-            case BRING_BACK, MISTAKE, TRANSFER, ELECT, HEARTBEAT, SWITCH, SNAPSHOT, PURGE -> null;
+            case READMIT, MISTAKE, TRANSFER, ELECT, HEARTBEAT, SWITCH, SNAPSHOT, PURGE -> null;
         };
     }
 

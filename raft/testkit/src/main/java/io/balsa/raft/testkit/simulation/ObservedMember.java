@@ -56,13 +56,13 @@ record ObservedMember(
             case Effect.Forward _ -> coverage.count("proposals passed on to the leader");
             case Effect.ReadAt _ -> coverage.count("reads confirmed by a quorum");
             case Effect.Refuse _ -> coverage.count("proposals refused");
-            case Effect.RefuseRead _ -> coverage.count("reads refused");
+            case Effect.RejectRead _ -> coverage.count("reads refused");
             case Effect.Configure configured -> count(configured);
             case Effect.Accept _, Effect.Persist _, Effect.Send _, Effect.Commit _ -> {}
             case Effect.ChangeDone _ -> coverage.count("memberships changed");
-            case Effect.RefuseChange _ -> coverage.count("membership changes refused");
+            case Effect.RejectChange _ -> coverage.count("membership changes refused");
             case Effect.TransferDone _ -> coverage.count("leaderships handed over");
-            case Effect.RefuseTransfer _ -> coverage.count("transfers refused");
+            case Effect.RejectTransfer _ -> coverage.count("transfers refused");
             case Effect.SendSnapshot _ -> coverage.count("snapshots sent");
             case Effect.CancelSnapshot _ -> coverage.count("snapshots cancelled");
             case Effect.DiscardSnapshot _ -> coverage.count("snapshots discarded");

@@ -19,7 +19,7 @@ public enum OperatorTask {
     /// membership.
     MISTAKE,
     /// Accepts an isolated member again, or replaces it.
-    BRING_BACK,
+    READMIT,
     /// Transfers leadership.
     TRANSFER,
     /// Lets a member campaign, with or without a pre-vote.

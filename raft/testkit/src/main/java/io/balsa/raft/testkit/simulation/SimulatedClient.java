@@ -238,7 +238,7 @@ final class SimulatedClient<R> {
     }
 
     private void refuse(Request request, String why) {
-        request.end("refused: " + why, false, () -> desk.history().callOff(request.entry));
+        request.end("refused: " + why, false, () -> desk.history().discard(request.entry));
     }
 
     /// Long enough for an election, or very short.

@@ -73,7 +73,7 @@ final class SimulatedOperator<R> {
             return;
         }
         switch (task) {
-            case BRING_BACK -> bringBack(view);
+            case READMIT -> bringBack(view);
             case TRANSFER -> transfer(view);
             case ELECT -> elect();
             case HEARTBEAT -> {
@@ -151,12 +151,12 @@ final class SimulatedOperator<R> {
         var isolated = group.isolatedMembers();
         if (isolated.isEmpty()) {
             if (random.nextInt(4) == 0) {
-                group.note("operator: BRING_BACK");
+                group.note("operator: READMIT");
                 operatorRequests.sendAllowance(view.member(), anybody().id());
             }
             return;
         }
-        group.note("operator: BRING_BACK");
+        group.note("operator: READMIT");
         var lost = isolated.get(random.nextInt(isolated.size()));
         if (random.nextBoolean()) {
             operatorRequests.sendAllowance(view.member(), lost);

@@ -46,7 +46,7 @@ public final class Simulation<R> {
     private static final long DAMAGES = 12;
 
     private final long seed;
-    private final boolean damagesFiles;
+    private final boolean corruptsFiles;
     private final SplittableRandom random;
     private final Scenario scenario;
     private final SimulatedTime time = new SimulatedTime();
@@ -62,7 +62,7 @@ public final class Simulation<R> {
 
     private Simulation(long seed, SystemUnderTest<R> systemUnderTest, boolean withText) {
         this.seed = seed;
-        this.damagesFiles = systemUnderTest.damagesFiles();
+        this.corruptsFiles = systemUnderTest.corruptsFiles();
         var random = new SplittableRandom(seed);
         scenario = Scenario.draw(random.split());
         trace = withText ? Trace.textOf(time) : Trace.digestOf(time);
@@ -165,7 +165,7 @@ public final class Simulation<R> {
         var damage = new SplittableRandom(Long.reverse(seed));
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
-            if (damagesFiles) {
+            if (corruptsFiles) {
                 perhapsDamageAFile(damage);
             }
             group.watch().stopAtViolation();

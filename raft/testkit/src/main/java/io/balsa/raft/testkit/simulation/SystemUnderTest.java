@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 /// @param stores opens the log on a member's disk at each start
 /// @param machines creates an empty state machine at each start
 /// @param services creates what runs on top of the members
-/// @param damagesFiles see [#withDamagedFiles]
+/// @param corruptsFiles see [#withFileCorruption]
 public record SystemUnderTest<R>(
         Stores stores,
         Supplier<RegisterStateMachine<R>> machines,
         SimulatedService.Factory<R> services,
-        boolean damagesFiles) {
+        boolean corruptsFiles) {
     /// Opens the stores on a disk, or creates them.
     @FunctionalInterface
     public interface Stores {
@@ -46,12 +46,12 @@ public record SystemUnderTest<R>(
 
     /// The same with a service on top of the members.
     public SystemUnderTest<R> with(SimulatedService.Factory<R> services) {
-        return new SystemUnderTest<>(stores, machines, services, damagesFiles);
+        return new SystemUnderTest<>(stores, machines, services, corruptsFiles);
     }
 
     /// The same on disks with bit rot and with lost and misdirected writes, beside all other
     /// faults. Only for the segmented log of [#of].
-    public SystemUnderTest<R> withDamagedFiles() {
+    public SystemUnderTest<R> withFileCorruption() {
         return new SystemUnderTest<>(stores, machines, services, true);
     }
 

@@ -17,18 +17,18 @@ public record DriftingClock(long offsetNanos, double rate) {
 
     /// A clock that shows the same at `worldNanos`, and then runs at another rate.
     public DriftingClock withRate(double rate, long worldNanos) {
-        return new DriftingClock(shownAt(worldNanos) - (long) (worldNanos * rate), rate);
+        return new DriftingClock(readingAt(worldNanos) - (long) (worldNanos * rate), rate);
     }
 
     /// The value of this clock at the simulated time `worldNanos`.
-    public long shownAt(long worldNanos) {
+    public long readingAt(long worldNanos) {
         return offsetNanos + (long) (worldNanos * rate);
     }
 
     /// The first simulated time at which this clock shows `shownNanos` or more.
     public long worldTimeOf(long shownNanos) {
         var guess = (long) Math.ceil((shownNanos - offsetNanos) / rate);
-        while (shownAt(guess) < shownNanos) {
+        while (readingAt(guess) < shownNanos) {
             guess++;
         }
         return guess;

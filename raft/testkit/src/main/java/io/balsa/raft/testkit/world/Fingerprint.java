@@ -41,7 +41,7 @@ public final class Fingerprint {
 
     public static long of(PeerMessage message) {
         return switch (message) {
-            case PeerMessage.Protocol(Message.HeartbeatAnswer answer, _) -> {
+            case PeerMessage.Protocol(Message.HeartbeatResponse answer, _) -> {
                 var held = mix(mix(answer.term(), answer.matched()), answer.stamp());
                 yield mix(mix(held, answer.unprovenId()), answer.disk().name().hashCode());
             }

@@ -27,7 +27,7 @@ public final class SimulatedDisk implements Disk {
     private ReadFaults readFaults = ReadFaults.NONE;
     private long writes;
     private long tornWrites;
-    private long spoiltReads;
+    private long faultyReads;
 
     public SimulatedDisk(RandomGenerator random) {
         this.random = random;
@@ -140,13 +140,13 @@ public final class SimulatedDisk implements Disk {
     void read(FileContents contents, long position, ByteBuffer target) throws IOException {
         power.check();
         if (happens(readFaults.errorRate())) {
-            spoiltReads++;
+            faultyReads++;
             throw new IOException("input/output error");
         }
         var start = target.position();
         contents.read(position, target);
         if (target.position() > start && happens(readFaults.flipRate())) {
-            spoiltReads++;
+            faultyReads++;
             var bit = random.nextInt(Byte.SIZE * (target.position() - start));
             var place = start + bit / Byte.SIZE;
             target.put(place, (byte) (target.get(place) ^ 1 << bit % Byte.SIZE));
@@ -171,7 +171,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// Cancels [#losePowerAfter], if the power has not failed yet.
-    public void keepPower() {
+    public void cancelPowerFailure() {
         power.keep();
     }
 
@@ -247,8 +247,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// The number of reads that failed or returned a flipped bit.
-    public long spoiltReads() {
-        return spoiltReads;
+    public long faultyReads() {
+        return faultyReads;
     }
 
     long boots() {

@@ -28,7 +28,7 @@ public final class SimulatedRuntime implements NodeRuntime {
 
     @Override
     public long now() {
-        return machine.clock().shownAt(time.now());
+        return machine.clock().readingAt(time.now());
     }
 
     @Override

@@ -100,14 +100,14 @@ class MemberStoresTest {
         var stores = repair();
 
         assertThat(stores.repairs()).singleElement().asString().matches("\\d+\\.log, offset .+\\.");
-        assertFound(stores, BALLOT.withDamage(LAST), 0, SNAPSHOT);
-        assertFound(repair(), BALLOT.withDamage(LAST), 0, SNAPSHOT);
+        assertFound(stores, BALLOT.withCorruption(LAST), 0, SNAPSHOT);
+        assertFound(repair(), BALLOT.withCorruption(LAST), 0, SNAPSHOT);
     }
 
     @Test
     void doesNotKnowWhereTheLogEndedIfItsLastFileIsGone() throws IOException {
         disk.delete(disk.list().stream().filter(file -> file.endsWith(LOG)).toList().getLast());
-        assertFound(repair(), BALLOT.withDamage(Ballot.UNKNOWN), 0, SNAPSHOT);
+        assertFound(repair(), BALLOT.withCorruption(Ballot.UNKNOWN), 0, SNAPSHOT);
     }
 
     /// The member may have received some entries again, and more than it had.
@@ -115,11 +115,11 @@ class MemberStoresTest {
     void remembersTheLaterEndIfItsLogIsDamagedAgain() throws IOException {
         damage(LOG);
         var stores = repair();
-        var ballot = BALLOT.withDamage(LAST);
+        var ballot = BALLOT.withCorruption(LAST);
         stores.log().write(new LogWrite(ballot, 0, commandsOfSize(500, 1, ENTRIES + 9)));
         stores.close();
         damage(LOG);
-        var later = BALLOT.withDamage(new EntryId(1, ENTRIES + 9));
+        var later = BALLOT.withCorruption(new EntryId(1, ENTRIES + 9));
         assertFound(repair(), later, 0, SNAPSHOT);
     }
 
@@ -135,14 +135,14 @@ class MemberStoresTest {
         damage(SNAPSHOTS);
         var stores = repair();
         assertThat(stores.repairs()).hasSize(2);
-        assertFound(stores, BALLOT.withDamage(LAST), 0, 0);
+        assertFound(stores, BALLOT.withCorruption(LAST), 0, 0);
     }
 
     @Test
     void beginsWithoutATermIfTheBallotIsDamagedToo() throws IOException {
         disk.flipBit("ballot", 100);
         disk.flipBit("ballot", 8 * 4_096 + 100);
-        assertFound(repair(), Ballot.NONE.withDamage(Ballot.UNKNOWN), 0, SNAPSHOT);
+        assertFound(repair(), Ballot.NONE.withCorruption(Ballot.UNKNOWN), 0, SNAPSHOT);
     }
 
     @Test
@@ -190,11 +190,11 @@ class MemberStoresTest {
             } catch (PowerFailure expected) {
                 disk.powerOn();
             }
-            disk.keepPower();
+            disk.cancelPowerFailure();
             var found = repair();
             var lost = found.log().recovery().ballot().lost();
             assertThat(lost).isIn(LAST, Ballot.UNKNOWN);
-            assertFound(found, BALLOT.withDamage(requireNonNull(lost)), 0, 0);
+            assertFound(found, BALLOT.withCorruption(requireNonNull(lost)), 0, 0);
         }
         assertThat(failures).isGreaterThan(10);
     }

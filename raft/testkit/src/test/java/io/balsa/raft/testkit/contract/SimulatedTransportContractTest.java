@@ -71,7 +71,7 @@ class SimulatedTransportContractTest extends TransportContract {
 
         /// Each cluster has its own network.
         @Override
-        public Transport openStranger(MemberId member) {
+        public Transport openInOtherCluster(MemberId member) {
             return open(perfect(), member);
         }
 

@@ -201,7 +201,7 @@ class SimulatedDiskTest {
         }
         assertThat(errors).isBetween(100, 300);
         assertThat(flips).isBetween(100, 300);
-        assertThat(disk.spoiltReads()).isEqualTo(errors + flips);
+        assertThat(disk.faultyReads()).isEqualTo(errors + flips);
         disk.setReadFaults(ReadFaults.NONE);
         assertThat(read("a", 0, 1)).isEqualTo("a");
     }

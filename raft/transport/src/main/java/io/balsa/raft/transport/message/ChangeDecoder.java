@@ -4,7 +4,7 @@ import static io.balsa.raft.transport.message.MessageDecoder.entryId;
 import static io.balsa.raft.transport.message.MessageDecoder.natural;
 import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
@@ -70,7 +70,7 @@ final class ChangeDecoder {
             }
             case AT_ONCE -> {
                 demand(wire.getChangesCount() == 1, "one change is made at once");
-                yield new MembershipChange.AtOnce(change(wire.getChanges(0)));
+                yield new MembershipChange.Immediate(change(wire.getChanges(0)));
             }
             case BATCH -> {
                 var changes = new ArrayList<MembershipChange>();
@@ -115,38 +115,38 @@ final class ChangeDecoder {
         return new ChangeAnswer(wire.getChange(), outcome);
     }
 
-    private static ChangeRefusal refusal(Wire.ChangeRefused wire) throws MalformedFrame {
+    private static ChangeRejection refusal(Wire.ChangeRefused wire) throws MalformedFrame {
         return switch (wire.getReason()) {
             case NOT_LEADER ->
-                    new ChangeRefusal.NotLeader(wire.getMember() == 0 ? null : member(wire));
-            case NOT_READY -> new ChangeRefusal.NotReady();
-            case IN_PROGRESS -> new ChangeRefusal.InProgress(entryId(wire.getEntry()));
-            case TOO_MANY_UNALTERED -> new ChangeRefusal.TooManyUnaltered(wire.getLimit());
-            case MOVED_ON -> new ChangeRefusal.MovedOn(entryId(wire.getEntry()));
-            case GROUP_EXISTS -> new ChangeRefusal.GroupExists(entryId(wire.getEntry()));
-            case EMPTY_MEMBERSHIP -> new ChangeRefusal.EmptyMembership();
+                    new ChangeRejection.NotLeader(wire.getMember() == 0 ? null : member(wire));
+            case NOT_READY -> new ChangeRejection.NotReady();
+            case IN_PROGRESS -> new ChangeRejection.InProgress(entryId(wire.getEntry()));
+            case TOO_MANY_UNALTERED -> new ChangeRejection.TooManyNoOpChanges(wire.getLimit());
+            case MOVED_ON -> new ChangeRejection.MembershipMismatch(entryId(wire.getEntry()));
+            case GROUP_EXISTS -> new ChangeRejection.GroupExists(entryId(wire.getEntry()));
+            case EMPTY_MEMBERSHIP -> new ChangeRejection.EmptyMembership();
             case NO_MAJORITY_LEFT ->
-                    new ChangeRefusal.NoMajorityLeft(
+                    new ChangeRejection.NoMajorityLeft(
                             (int) natural(wire.getAnswering(), "answering"),
                             (int) natural(wire.getLimit(), "voters"));
-            case TRANSFERRING -> new ChangeRefusal.Transferring(member(wire));
-            case TRANSFER_TIMED_OUT -> new ChangeRefusal.TransferTimedOut(member(wire));
-            case NO_QUORUM_TO_ELECT -> new ChangeRefusal.NoQuorumToElect();
-            case LEADERSHIP_LOST -> new ChangeRefusal.LeadershipLost();
+            case TRANSFERRING -> new ChangeRejection.Transferring(member(wire));
+            case TRANSFER_TIMED_OUT -> new ChangeRejection.TransferTimedOut(member(wire));
+            case NO_QUORUM_TO_ELECT -> new ChangeRejection.NoQuorumToElect();
+            case LEADERSHIP_LOST -> new ChangeRejection.LeadershipLost();
             default -> aboutMember(wire);
         };
     }
 
-    private static ChangeRefusal aboutMember(Wire.ChangeRefused wire) throws MalformedFrame {
+    private static ChangeRejection aboutMember(Wire.ChangeRefused wire) throws MalformedFrame {
         return switch (wire.getReason()) {
-            case UNKNOWN_MEMBER -> new ChangeRefusal.UnknownMember(member(wire));
-            case MEMBER_EXISTS -> new ChangeRefusal.MemberExists(member(wire));
-            case REUSED_ID -> new ChangeRefusal.ReusedId(member(wire));
-            case NOT_CAUGHT_UP -> new ChangeRefusal.NotCaughtUp(member(wire));
-            case CANCELLED_BY_REMOVAL -> new ChangeRefusal.CancelledByRemoval(member(wire));
-            case NOT_A_FOUNDER -> new ChangeRefusal.NotAFounder(member(wire));
-            case NOT_A_VOTER -> new ChangeRefusal.NotAVoter(member(wire));
-            case TOO_FAR_BEHIND -> new ChangeRefusal.TooFarBehind(member(wire));
+            case UNKNOWN_MEMBER -> new ChangeRejection.UnknownMember(member(wire));
+            case MEMBER_EXISTS -> new ChangeRejection.MemberExists(member(wire));
+            case REUSED_ID -> new ChangeRejection.ReusedId(member(wire));
+            case NOT_CAUGHT_UP -> new ChangeRejection.NotCaughtUp(member(wire));
+            case CANCELLED_BY_REMOVAL -> new ChangeRejection.CancelledByRemoval(member(wire));
+            case NOT_A_FOUNDER -> new ChangeRejection.NotAnInitialVoter(member(wire));
+            case NOT_A_VOTER -> new ChangeRejection.NotAVoter(member(wire));
+            case TOO_FAR_BEHIND -> new ChangeRejection.TooFarBehind(member(wire));
             default -> throw new MalformedFrame("a refusal gives no reason known here");
         };
     }

@@ -2,7 +2,7 @@ package io.balsa.raft.transport.message;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
@@ -60,7 +60,7 @@ final class ChangeEncoder {
                     members(Kind.REMOVE_LEARNERS, learners);
             case MembershipChange.SetAddress(var member, var address) ->
                     addresses(Kind.SET_ADDRESS, Map.of(member, address));
-            case MembershipChange.AtOnce(var inner) -> changes(Kind.AT_ONCE, List.of(inner));
+            case MembershipChange.Immediate(var inner) -> changes(Kind.AT_ONCE, List.of(inner));
             case MembershipChange.Batch(var changes) -> changes(Kind.BATCH, changes);
         };
     }
@@ -102,36 +102,36 @@ final class ChangeEncoder {
         };
     }
 
-    private static Wire.ChangeRefused.Builder wire(ChangeRefusal refusal) {
+    private static Wire.ChangeRefused.Builder wire(ChangeRejection refusal) {
         return switch (refusal) {
-            case ChangeRefusal.NotLeader(var leader) -> about(Reason.NOT_LEADER, leader);
-            case ChangeRefusal.NotReady() -> because(Reason.NOT_READY);
-            case ChangeRefusal.InProgress(var id) -> about(Reason.IN_PROGRESS, id);
-            case ChangeRefusal.TooManyUnaltered(var limit) ->
+            case ChangeRejection.NotLeader(var leader) -> about(Reason.NOT_LEADER, leader);
+            case ChangeRejection.NotReady() -> because(Reason.NOT_READY);
+            case ChangeRejection.InProgress(var id) -> about(Reason.IN_PROGRESS, id);
+            case ChangeRejection.TooManyNoOpChanges(var limit) ->
                     because(Reason.TOO_MANY_UNALTERED).setLimit(limit);
-            case ChangeRefusal.MovedOn(var id) -> about(Reason.MOVED_ON, id);
-            case ChangeRefusal.GroupExists(var id) -> about(Reason.GROUP_EXISTS, id);
-            case ChangeRefusal.EmptyMembership() -> because(Reason.EMPTY_MEMBERSHIP);
-            case ChangeRefusal.NoMajorityLeft(var answering, var voters) ->
+            case ChangeRejection.MembershipMismatch(var id) -> about(Reason.MOVED_ON, id);
+            case ChangeRejection.GroupExists(var id) -> about(Reason.GROUP_EXISTS, id);
+            case ChangeRejection.EmptyMembership() -> because(Reason.EMPTY_MEMBERSHIP);
+            case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
                     because(Reason.NO_MAJORITY_LEFT).setAnswering(answering).setLimit(voters);
-            case ChangeRefusal.AboutMember reason -> about(reasonOf(reason), reason.member());
-            case ChangeRefusal.Transferring(var to) -> about(Reason.TRANSFERRING, to);
-            case ChangeRefusal.TransferTimedOut(var to) -> about(Reason.TRANSFER_TIMED_OUT, to);
-            case ChangeRefusal.NoQuorumToElect() -> because(Reason.NO_QUORUM_TO_ELECT);
-            case ChangeRefusal.LeadershipLost() -> because(Reason.LEADERSHIP_LOST);
+            case ChangeRejection.MemberRelated reason -> about(reasonOf(reason), reason.member());
+            case ChangeRejection.Transferring(var to) -> about(Reason.TRANSFERRING, to);
+            case ChangeRejection.TransferTimedOut(var to) -> about(Reason.TRANSFER_TIMED_OUT, to);
+            case ChangeRejection.NoQuorumToElect() -> because(Reason.NO_QUORUM_TO_ELECT);
+            case ChangeRejection.LeadershipLost() -> because(Reason.LEADERSHIP_LOST);
         };
     }
 
-    private static Reason reasonOf(ChangeRefusal.AboutMember refusal) {
+    private static Reason reasonOf(ChangeRejection.MemberRelated refusal) {
         return switch (refusal) {
-            case ChangeRefusal.UnknownMember _ -> Reason.UNKNOWN_MEMBER;
-            case ChangeRefusal.MemberExists _ -> Reason.MEMBER_EXISTS;
-            case ChangeRefusal.ReusedId _ -> Reason.REUSED_ID;
-            case ChangeRefusal.NotCaughtUp _ -> Reason.NOT_CAUGHT_UP;
-            case ChangeRefusal.CancelledByRemoval _ -> Reason.CANCELLED_BY_REMOVAL;
-            case ChangeRefusal.NotAFounder _ -> Reason.NOT_A_FOUNDER;
-            case ChangeRefusal.NotAVoter _ -> Reason.NOT_A_VOTER;
-            case ChangeRefusal.TooFarBehind _ -> Reason.TOO_FAR_BEHIND;
+            case ChangeRejection.UnknownMember _ -> Reason.UNKNOWN_MEMBER;
+            case ChangeRejection.MemberExists _ -> Reason.MEMBER_EXISTS;
+            case ChangeRejection.ReusedId _ -> Reason.REUSED_ID;
+            case ChangeRejection.NotCaughtUp _ -> Reason.NOT_CAUGHT_UP;
+            case ChangeRejection.CancelledByRemoval _ -> Reason.CANCELLED_BY_REMOVAL;
+            case ChangeRejection.NotAnInitialVoter _ -> Reason.NOT_A_FOUNDER;
+            case ChangeRejection.NotAVoter _ -> Reason.NOT_A_VOTER;
+            case ChangeRejection.TooFarBehind _ -> Reason.TOO_FAR_BEHIND;
         };
     }
 

@@ -175,7 +175,7 @@ public final class MessageDecoder {
     }
 
     private static Message heartbeatAnswer(Wire.Appended answer) throws MalformedFrame {
-        return new Message.HeartbeatAnswer(
+        return new Message.HeartbeatResponse(
                 term(answer.getTerm()),
                 natural(answer.getMatched(), "matched"),
                 answer.getStamp(),

@@ -91,7 +91,7 @@ public final class MessageEncoder {
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat(var term, var commit, var stamp) ->
                     envelope.getHeartbeatBuilder().setTerm(term).setCommit(commit).setStamp(stamp);
-            case Message.HeartbeatAnswer answer -> envelope.setHeartbeatAnswer(wire(answer));
+            case Message.HeartbeatResponse answer -> envelope.setHeartbeatAnswer(wire(answer));
             case Message.CommitNotice(var term, var commit) ->
                     envelope.getCommitNoticeBuilder().setTerm(term).setCommit(commit);
             case Message.RequestReadIndex request -> envelope.setRequestReadIndex(wire(request));
@@ -184,7 +184,7 @@ public final class MessageEncoder {
                 .setUnprovenId(vote.unprovenId());
     }
 
-    private static Wire.Appended.Builder wire(Message.HeartbeatAnswer answer) {
+    private static Wire.Appended.Builder wire(Message.HeartbeatResponse answer) {
         return appended(answer.term(), answer.matched(), answer.stamp())
                 .setUnprovenId(answer.unprovenId())
                 .setDisk(wire(answer.disk()));

@@ -56,7 +56,7 @@ public enum TrafficKind {
                     Message.RequestVote _,
                     Message.Vote _,
                     Message.Heartbeat _,
-                    Message.HeartbeatAnswer _,
+                    Message.HeartbeatResponse _,
                     Message.TimeoutNow _,
                     Message.Removed _,
                     Message.Isolate _,

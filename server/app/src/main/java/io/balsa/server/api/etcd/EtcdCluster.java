@@ -132,7 +132,7 @@ public final class EtcdCluster {
             throws StatusException {
         var id = id(number);
         var wanted = change.apply(new TreeSet<>(Set.of(id)));
-        var request = changes.request(new GroupRequest.AtOnce(wanted).always());
+        var request = changes.request(new GroupRequest.Immediate(wanted).always());
         return request.doing(call -> {
             var membership = store.state().membership();
             if (!membership.members().contains(id)) {

@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.server.service.store.FailureCategory;
 import io.balsa.server.service.store.FailureCauses;
 import io.balsa.server.service.store.RequestFailure;
@@ -32,9 +32,10 @@ final class MemberErrors {
 
     private static Status of(RequestFailure failure) {
         return switch (failure.refusal()) {
-            case ChangeRefusal.NotCaughtUp _ -> NOT_IN_SYNC;
-            case ChangeRefusal.NoMajorityLeft _, ChangeRefusal.EmptyMembership _ -> TOO_FEW_MEMBERS;
-            case ChangeRefusal.MemberExists _ -> URL_EXISTS;
+            case ChangeRejection.NotCaughtUp _ -> NOT_IN_SYNC;
+            case ChangeRejection.NoMajorityLeft _, ChangeRejection.EmptyMembership _ ->
+                    TOO_FEW_MEMBERS;
+            case ChangeRejection.MemberExists _ -> URL_EXISTS;
             case null, default ->
                     failure.category() == FailureCategory.INVALID
                             ? BAD_URLS

@@ -2,7 +2,7 @@ package io.balsa.server.service.store;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
@@ -121,7 +121,7 @@ public final class GroupAdministration {
     private CompletableFuture<MembershipEntry> change(Conditional asked, MembershipEntry present) {
         var expected = asked.expected();
         if (expected != null && expected.index() > present.index()) {
-            var reason = new ChangeRefusal.InProgress(expected);
+            var reason = new ChangeRejection.InProgress(expected);
             return failedFuture(
                     new RaftException.ChangeRefused(
                             reason, "this member does not know entry " + expected + " yet"));

@@ -74,7 +74,7 @@ public sealed interface GroupRequest {
     record Transfer(@Nullable MemberId to) implements GroupRequest {}
 
     /// Carries `request` out, or refuses it if it would have to wait for a member.
-    record AtOnce(GroupRequest request) implements GroupRequest {}
+    record Immediate(GroupRequest request) implements GroupRequest {}
 
     /// A request, possibly conditional on the present membership.
     ///

@@ -1,6 +1,6 @@
 package io.balsa.server.service.store;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.RaftException;
@@ -31,7 +31,7 @@ final class MemberAddressCheck {
                         && other.getValue().equals(entry.getValue())) {
                     throw RequestFailure.ofChange(
                             new RaftException.ChangeRefused(
-                                    new ChangeRefusal.MemberExists(other.getKey()),
+                                    new ChangeRejection.MemberExists(other.getKey()),
                                     "the group has member %s at %s; remove or move that one first"
                                             .formatted(other.getKey(), other.getValue())));
                 }

@@ -5,7 +5,7 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.server.service.store.GroupRequest.AddLearner;
 import io.balsa.server.service.store.GroupRequest.AddNewMember;
-import io.balsa.server.service.store.GroupRequest.AtOnce;
+import io.balsa.server.service.store.GroupRequest.Immediate;
 import io.balsa.server.service.store.GroupRequest.Move;
 import io.balsa.server.service.store.GroupRequest.Promote;
 import io.balsa.server.service.store.GroupRequest.Remove;
@@ -35,7 +35,7 @@ final class MembershipChanges {
                     new MembershipChange.ReplaceVoters(reached(voters, membership), retain);
             case Remove(var members) -> removal(members, membership);
             case Move(var addresses) -> move(addresses, membership);
-            case AtOnce(var inner) -> new MembershipChange.AtOnce(of(inner, membership));
+            case Immediate(var inner) -> new MembershipChange.Immediate(of(inner, membership));
             case Transfer _ -> throw new IllegalArgumentException("a transfer changes no members");
         };
     }

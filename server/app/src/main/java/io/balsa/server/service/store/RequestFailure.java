@@ -2,7 +2,7 @@ package io.balsa.server.service.store;
 
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.command.SizeViolation;
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.RaftException;
 
@@ -18,7 +18,7 @@ public final class RequestFailure extends Exception {
     private final FailureCategory category;
     private final Outcome outcome;
 
-    /// The [Problem] or [ChangeRefusal] behind it, if there is one.
+    /// The [Problem] or [ChangeRejection] behind it, if there is one.
     private final transient @Nullable Object reason;
 
     /// Whether a failed request was carried out.
@@ -122,30 +122,30 @@ public final class RequestFailure extends Exception {
                 failure instanceof RaftException.ChangeRefused refused ? refused.reason() : null);
     }
 
-    private static FailureCategory category(ChangeRefusal refusal) {
+    private static FailureCategory category(ChangeRejection refusal) {
         return switch (refusal) {
-            case ChangeRefusal.NotLeader(var leader) ->
+            case ChangeRejection.NotLeader(var leader) ->
                     leader == null ? FailureCategory.NO_LEADER : FailureCategory.NOT_LEADER;
-            case ChangeRefusal.NotReady _ -> FailureCategory.NO_LEADER;
-            case ChangeRefusal.LeadershipLost _ -> FailureCategory.LEADER_CHANGED;
-            case ChangeRefusal.TooManyUnaltered _ -> FailureCategory.OVERLOADED;
-            case ChangeRefusal.GroupExists _ -> FailureCategory.ALREADY_FOUNDED;
-            case ChangeRefusal.NotAFounder _ -> FailureCategory.INVALID;
-            case ChangeRefusal.UnknownMember _ -> FailureCategory.UNKNOWN_MEMBER;
-            case ChangeRefusal.InProgress _,
-                    ChangeRefusal.MovedOn _,
-                    ChangeRefusal.EmptyMembership _,
-                    ChangeRefusal.NoMajorityLeft _,
-                    ChangeRefusal.MemberExists _,
-                    ChangeRefusal.ReusedId _,
-                    ChangeRefusal.NotCaughtUp _,
-                    ChangeRefusal.CancelledByRemoval _,
-                    ChangeRefusal.NotAVoter _,
-                    ChangeRefusal.TooFarBehind _,
-                    ChangeRefusal.NoQuorumToElect _,
-                    ChangeRefusal.Transferring _ ->
+            case ChangeRejection.NotReady _ -> FailureCategory.NO_LEADER;
+            case ChangeRejection.LeadershipLost _ -> FailureCategory.LEADER_CHANGED;
+            case ChangeRejection.TooManyNoOpChanges _ -> FailureCategory.OVERLOADED;
+            case ChangeRejection.GroupExists _ -> FailureCategory.ALREADY_FOUNDED;
+            case ChangeRejection.NotAnInitialVoter _ -> FailureCategory.INVALID;
+            case ChangeRejection.UnknownMember _ -> FailureCategory.UNKNOWN_MEMBER;
+            case ChangeRejection.InProgress _,
+                    ChangeRejection.MembershipMismatch _,
+                    ChangeRejection.EmptyMembership _,
+                    ChangeRejection.NoMajorityLeft _,
+                    ChangeRejection.MemberExists _,
+                    ChangeRejection.ReusedId _,
+                    ChangeRejection.NotCaughtUp _,
+                    ChangeRejection.CancelledByRemoval _,
+                    ChangeRejection.NotAVoter _,
+                    ChangeRejection.TooFarBehind _,
+                    ChangeRejection.NoQuorumToElect _,
+                    ChangeRejection.Transferring _ ->
                     FailureCategory.REFUSED;
-            case ChangeRefusal.TransferTimedOut _ -> FailureCategory.TIMED_OUT;
+            case ChangeRejection.TransferTimedOut _ -> FailureCategory.TIMED_OUT;
         };
     }
 
@@ -185,12 +185,12 @@ public final class RequestFailure extends Exception {
 
     /// The leader, if this member knows it and the request needs it.
     public @Nullable MemberId leader() {
-        return reason instanceof ChangeRefusal.NotLeader(var leader) ? leader : null;
+        return reason instanceof ChangeRejection.NotLeader(var leader) ? leader : null;
     }
 
     /// Why the group was not changed; null if the request failed for another reason.
-    public @Nullable ChangeRefusal refusal() {
-        return reason instanceof ChangeRefusal refusal ? refusal : null;
+    public @Nullable ChangeRejection refusal() {
+        return reason instanceof ChangeRejection refusal ? refusal : null;
     }
 
     /// Why the store refused a request that ended with `failure`; null if it failed otherwise.

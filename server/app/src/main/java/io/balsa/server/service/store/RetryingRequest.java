@@ -1,6 +1,6 @@
 package io.balsa.server.service.store;
 
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.node.RaftException;
 import io.balsa.server.service.store.RequestFailure.Outcome;
 
@@ -197,14 +197,14 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
                         && isPassing(refused.reason()));
     }
 
-    private boolean isPassing(ChangeRefusal reason) {
+    private boolean isPassing(ChangeRejection reason) {
         return switch (reason) {
-            case ChangeRefusal.NotLeader(var leader) -> leader == null;
-            case ChangeRefusal.MovedOn _ -> kind == Kind.MEMBERSHIP_CHANGE;
-            case ChangeRefusal.NotReady _,
-                    ChangeRefusal.InProgress _,
-                    ChangeRefusal.TooManyUnaltered _,
-                    ChangeRefusal.Transferring _ ->
+            case ChangeRejection.NotLeader(var leader) -> leader == null;
+            case ChangeRejection.MembershipMismatch _ -> kind == Kind.MEMBERSHIP_CHANGE;
+            case ChangeRejection.NotReady _,
+                    ChangeRejection.InProgress _,
+                    ChangeRejection.TooManyNoOpChanges _,
+                    ChangeRejection.Transferring _ ->
                     true;
             default -> false;
         };

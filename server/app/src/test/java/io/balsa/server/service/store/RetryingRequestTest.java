@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.Problem;
-import io.balsa.raft.core.ChangeRefusal;
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;
 import io.balsa.server.service.store.RequestFailure.Outcome;
@@ -185,7 +185,8 @@ class RetryingRequestTest {
     @Test
     void triesAChangeAgainWhileAnotherIsUnderWay() throws Exception {
         var underWay =
-                new RaftException.ChangeRefused(new ChangeRefusal.InProgress(EntryId.NONE), "wait");
+                new RaftException.ChangeRefused(
+                        new ChangeRejection.InProgress(EntryId.NONE), "wait");
 
         assertThat(
                         request(Kind.MEMBERSHIP_CHANGE, underWay, underWay, underWay)
@@ -195,7 +196,7 @@ class RetryingRequestTest {
 
     @Test
     void neverTriesAChangeAgainThatTheGroupDoesNotWant() {
-        var unwanted = new RaftException.ChangeRefused(new ChangeRefusal.EmptyMembership(), "no");
+        var unwanted = new RaftException.ChangeRefused(new ChangeRejection.EmptyMembership(), "no");
 
         var failure = failure(request(Kind.MEMBERSHIP_CHANGE, unwanted));
 

@@ -2,8 +2,8 @@ package io.balsa.raft.log.snapshot.file;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.SnapshotMetadata;
-import io.balsa.raft.log.disk.DamagedFiles;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
 import io.balsa.raft.log.snapshot.SnapshotChain;
@@ -132,7 +132,7 @@ public final class DiskSnapshots implements SnapshotStore {
     /// Renames all finished snapshots, because the newest one is damaged. The member starts without
     /// one then.
     public static void setAside(Disk disk) throws IOException {
-        DamagedFiles.setAside(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
+        QuarantinedFiles.setAside(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
     }
 
     private void deleteUselessPartial() throws IOException {

@@ -145,7 +145,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
         SnapshotRules.checkComplete(id, received());
         if (blocks.checksum() != id.checksum()) {
             drop();
-            throw SnapshotRules.notWhatWasNamed(id, blocks.checksum());
+            throw SnapshotRules.checksumMismatch(id, blocks.checksum());
         }
         try {
             blocks.finish();

@@ -5,10 +5,10 @@ import java.util.function.Predicate;
 
 /// Files that were found damaged. They are kept under another name for people who want to save
 /// something from them, until the member has all its data again.
-public final class DamagedFiles {
+public final class QuarantinedFiles {
     private static final String SUFFIX = ".damaged";
 
-    private DamagedFiles() {}
+    private QuarantinedFiles() {}
 
     /// Renames the files that `which` selects. A file that was set aside under the same name before
     /// stays, and the new one is deleted, because it came from another member meanwhile.

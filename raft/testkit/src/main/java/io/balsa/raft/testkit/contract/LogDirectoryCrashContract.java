@@ -31,7 +31,7 @@ import java.util.TreeMap;
 /// what a write has appended. Everything before that was acknowledged. This says nothing about
 /// files that the store replaces or writes in the background, and nothing about a store that does
 /// not sync: only [LogStoreCrashContract] sees that.
-public abstract class LogFolderCrashContract {
+public abstract class LogDirectoryCrashContract {
     private static final int SEEDS = 3;
     private static final int CHANGES = 20;
     private static final int FAILURES = 4;
