@@ -39,7 +39,7 @@ public final class AsyncKeys {
     }
 
     /// A copy with another deadline for each call.
-    public AsyncKeys within(Duration deadline) {
+    public AsyncKeys withTimeout(Duration deadline) {
         return new AsyncKeys(callContext, writer, deadline);
     }
 

@@ -41,7 +41,7 @@ public final class AsyncLeases {
     }
 
     /// A copy with another deadline for each call.
-    public AsyncLeases within(Duration deadline) {
+    public AsyncLeases withTimeout(Duration deadline) {
         return new AsyncLeases(callContext, renewals, deadline);
     }
 
@@ -86,7 +86,7 @@ public final class AsyncLeases {
     ///   election takes, or a change of the leader may end the lease
     /// @param listener is told when the state changes. It may block: then it misses states, but
     ///   never the latest. If it throws, the lease is no longer renewed
-    public CompletableFuture<KeptLease> keep(Duration ttl, Consumer<LeaseState> listener) {
+    public CompletableFuture<KeptLease> keepAlive(Duration ttl, Consumer<LeaseState> listener) {
         var start = runtime().nanoTime();
         return grant(ttl)
                 .thenCompose(granted -> {
@@ -94,20 +94,20 @@ public final class AsyncLeases {
                     if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
                         lease.renewed(start, granted.ttl()); // It cannot be older.
                     }
-                    return keep(lease);
+                    return keepAlive(lease);
                 });
     }
 
     /// Renews a lease that exists, in the same way.
-    public CompletableFuture<KeptLease> keep(long id, Consumer<LeaseState> listener) {
-        return keep(new KeptLease(id, this, time, listener));
+    public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
+        return keepAlive(new KeptLease(id, this, time, listener));
     }
 
     ClientRuntime runtime() {
         return callContext.runtime();
     }
 
-    private CompletableFuture<KeptLease> keep(KeptLease lease) {
+    private CompletableFuture<KeptLease> keepAlive(KeptLease lease) {
         renewals.add(lease);
         return lease.begin();
     }

@@ -53,7 +53,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Reads, writes and watches keys.
     public AsyncKeys asyncKeys() {
-        return new AsyncKeys(callContext, writer, callContext.options().deadline());
+        return new AsyncKeys(callContext, writer, callContext.options().timeout());
     }
 
     /// Grants, renews and revokes leases, and waits for answers.
@@ -63,7 +63,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Grants, renews and revokes leases.
     public AsyncLeases asyncLeases() {
-        return new AsyncLeases(callContext, renewals, callContext.options().deadline());
+        return new AsyncLeases(callContext, renewals, callContext.options().timeout());
     }
 
     /// Locks, elections, services, settings.
@@ -78,7 +78,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Manages users and their roles.
     public AsyncUsers asyncUsers() {
-        return new AsyncUsers(callContext, callContext.options().deadline());
+        return new AsyncUsers(callContext, callContext.options().timeout());
     }
 
     /// Asks members of Balsa or of etcd for their status and their group, and waits for answers.
@@ -88,7 +88,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Asks members of Balsa or of etcd for their status and their group.
     public AsyncMaintenance asyncMaintenance() {
-        return new AsyncMaintenance(callContext, callContext.options().deadline());
+        return new AsyncMaintenance(callContext, callContext.options().timeout());
     }
 
     /// Manages the group, and waits for answers.
@@ -98,7 +98,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Manages the group.
     public AsyncAdmin asyncAdmin() {
-        return new AsyncAdmin(callContext, callContext.options().deadline());
+        return new AsyncAdmin(callContext, callContext.options().timeout());
     }
 
     /// Shared by all calls of this client.

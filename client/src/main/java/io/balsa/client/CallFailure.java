@@ -44,7 +44,7 @@ public final class CallFailure extends RuntimeException {
     /// There was no answer in time.
     ///
     /// @param told the most useful answer from a member meanwhile; null if there was none
-    public static CallFailure late(
+    public static CallFailure timedOut(
             Duration time, @Nullable CallFailure told, boolean mayHaveHappened) {
         return new CallFailure(
                 FailureReason.TIMED_OUT,
@@ -61,12 +61,12 @@ public final class CallFailure extends RuntimeException {
     }
 
     /// The same failure, for a call of which an earlier attempt may have been carried out.
-    public CallFailure afterDoubt() {
+    public CallFailure asIndeterminate() {
         return mayHaveHappened ? this : new CallFailure(this, true, member);
     }
 
     /// The same failure of a step that had to come first: the call itself was never sent.
-    public CallFailure certainly() {
+    public CallFailure asNotApplied() {
         return mayHaveHappened ? new CallFailure(this, false, member) : this;
     }
 

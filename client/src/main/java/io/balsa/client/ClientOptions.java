@@ -9,18 +9,18 @@ import java.util.Optional;
 /// The settings of a client.
 ///
 /// @param endpoints members to ask, preferably all of them; 1 to [#ENDPOINTS_MAX]
-/// @param deadline the time for a call, with all its attempts
-/// @param attempt how long to wait for one member before a read or write goes to the next
+/// @param timeout the time for a call, with all its attempts
+/// @param attemptTimeout how long to wait for one member before a read or write goes to the next
 /// @param backoff how long to wait after all endpoints have been tried
 /// @param limits how much the client accepts at a time
 /// @param security how connections are protected
 /// @param adminToken sent with changes of the group; null if members require none
 /// @param login the user who makes the calls; null if members require none
-/// @param observer is told of every attempt, for measurements
+/// @param observer is told of every attemptTimeout, for measurements
 public record ClientOptions(
         List<Endpoint> endpoints,
-        Duration deadline,
-        Duration attempt,
+        Duration timeout,
+        Duration attemptTimeout,
         RetryBackoff backoff,
         ClientLimits limits,
         ConnectionSecurity security,
@@ -66,10 +66,10 @@ public record ClientOptions(
             throw new IllegalArgumentException(
                     "%d endpoints: 1 to %d make sense".formatted(endpoints.size(), ENDPOINTS_MAX));
         }
-        if (deadline.toNanos() <= 0 || attempt.toNanos() <= 0) {
+        if (timeout.toNanos() <= 0 || attemptTimeout.toNanos() <= 0) {
             throw new IllegalArgumentException(
-                    "a deadline of %s and %s for each try: both must be positive"
-                            .formatted(deadline, attempt));
+                    "a timeout of %s and %s for each try: both must be positive"
+                            .formatted(timeout, attemptTimeout));
         }
     }
 
@@ -89,12 +89,12 @@ public record ClientOptions(
                 attempt -> {});
     }
 
-    /// A copy with another deadline.
-    public ClientOptions within(Duration deadline) {
+    /// A copy with another timeout.
+    public ClientOptions withTimeout(Duration timeout) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,
@@ -104,11 +104,11 @@ public record ClientOptions(
     }
 
     /// A copy with another time for each attempt.
-    public ClientOptions withAttempt(Duration attempt) {
+    public ClientOptions withAttemptTimeout(Duration attemptTimeout) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,
@@ -121,8 +121,8 @@ public record ClientOptions(
     public ClientOptions withLimits(ClientLimits limits) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,
@@ -135,8 +135,8 @@ public record ClientOptions(
     public ClientOptions withSecurity(ConnectionSecurity security) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,
@@ -148,15 +148,23 @@ public record ClientOptions(
     /// A copy with an admin token.
     public ClientOptions withAdminToken(@Nullable AdminToken token) {
         return new ClientOptions(
-                endpoints, deadline, attempt, backoff, limits, security, token, login, observer);
+                endpoints,
+                timeout,
+                attemptTimeout,
+                backoff,
+                limits,
+                security,
+                token,
+                login,
+                observer);
     }
 
     /// A copy for a user.
     public ClientOptions withLogin(@Nullable Login login) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,
@@ -169,8 +177,8 @@ public record ClientOptions(
     public ClientOptions withObserver(CallObserver observer) {
         return new ClientOptions(
                 endpoints,
-                deadline,
-                attempt,
+                timeout,
+                attemptTimeout,
                 backoff,
                 limits,
                 security,

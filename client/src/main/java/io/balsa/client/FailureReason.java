@@ -37,7 +37,7 @@ public enum FailureReason {
     /// The store has forgotten the client's session. The next write opens a new one.
     SESSION_LOST,
     /// The group refuses the change now; the message says what to do.
-    CHANGE_REFUSED,
+    CHANGE_REJECTED,
     /// The member already belongs to a group.
     ALREADY_INITIALIZED,
     /// The requested revision was compacted.
@@ -51,7 +51,7 @@ public enum FailureReason {
     INTERNAL;
 
     /// May the same call succeed soon, after waiting or at another member?
-    public boolean isPassing() {
+    public boolean isTransient() {
         return switch (this) {
             case UNREACHABLE,
                     NO_LEADER,
@@ -71,7 +71,7 @@ public enum FailureReason {
                     STORE_FULL,
                     TOO_LARGE,
                     SESSION_LOST,
-                    CHANGE_REFUSED,
+                    CHANGE_REJECTED,
                     ALREADY_INITIALIZED,
                     COMPACTED,
                     UNSUPPORTED,

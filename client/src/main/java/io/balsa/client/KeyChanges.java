@@ -13,10 +13,10 @@ import java.util.Optional;
 public record KeyChanges(long revision, List<Change> changes) {
     /// What happened to a key.
     ///
-    /// @param now the key after the change. If it was deleted, this has only the key, and as
+    /// @param current the key after the change. If it was deleted, this has only the key, and as
     ///   `modRevision` the revision of the deletion
     /// @param previous the key before the change, if the query asked for it and there was one
-    public record Change(KeyValue now, Optional<KeyValue> previous) {
+    public record Change(KeyValue current, Optional<KeyValue> previous) {
         static Change of(Event event) {
             return new Change(
                     KeyValue.of(event.getKv()),
@@ -27,7 +27,7 @@ public record KeyChanges(long revision, List<Change> changes) {
 
         /// Was the key deleted, and not written?
         public boolean isDeletion() {
-            return now.version() == 0;
+            return current.version() == 0;
         }
     }
 
@@ -37,7 +37,7 @@ public record KeyChanges(long revision, List<Change> changes) {
         var revision =
                 changes.isEmpty()
                         ? response.getHeader().getRevision()
-                        : changes.get(changes.size() - 1).now().modRevision();
+                        : changes.get(changes.size() - 1).current().modRevision();
         return new KeyChanges(revision, changes);
     }
 }

@@ -34,7 +34,7 @@ public final class KeyFollower implements AutoCloseable {
     public interface Listener {
         /// The keys as they are at a revision: first of all, and again when changes were compacted
         /// before they could be shown. Forget what was shown before.
-        void onCopy(List<KeyValue> pairs, long revision);
+        void onSnapshot(List<KeyValue> keyValues, long revision);
 
         /// What happened next.
         void onChanges(KeyChanges changes);
@@ -64,9 +64,9 @@ public final class KeyFollower implements AutoCloseable {
 
     /// Asks up to which revision there are no further changes. The answer is a [KeyChanges], which
     /// may have none.
-    public synchronized void askForProgress() {
+    public synchronized void requestProgress() {
         if (watch != null) {
-            watch.askForProgress();
+            watch.requestProgress();
         }
     }
 
@@ -94,19 +94,19 @@ public final class KeyFollower implements AutoCloseable {
                         }));
     }
 
-    private record Copy(List<KeyValue> pairs, long revision) {}
+    private record Copy(List<KeyValue> keyValues, long revision) {}
 
     /// Reads the rest, always at the revision of the first page.
-    private CompletableFuture<Copy> page(KeyRange rest, long revision, List<KeyValue> pairs) {
-        return keys.range(RangeQuery.of(rest).at(revision).limited(PAGE_KEYS))
+    private CompletableFuture<Copy> page(KeyRange rest, long revision, List<KeyValue> keyValues) {
+        return keys.range(RangeQuery.of(rest).at(revision).limit(PAGE_KEYS))
                 .thenCompose(page -> {
-                    pairs.addAll(page.pairs());
+                    keyValues.addAll(page.keyValues());
                     var of = revision == 0 ? page.origin().revision() : revision;
                     if (!page.more()) {
-                        return CompletableFuture.completedFuture(new Copy(pairs, of));
+                        return CompletableFuture.completedFuture(new Copy(keyValues, of));
                     }
-                    var next = pairs.get(pairs.size() - 1).key().concat(KeyRange.ZERO);
-                    return page(new KeyRange(next, range.end()), of, pairs);
+                    var next = keyValues.get(keyValues.size() - 1).key().concat(KeyRange.ZERO);
+                    return page(new KeyRange(next, range.end()), of, keyValues);
                 });
     }
 
@@ -115,7 +115,7 @@ public final class KeyFollower implements AutoCloseable {
             return;
         }
         try {
-            listener.onCopy(copy.pairs, copy.revision);
+            listener.onSnapshot(copy.keyValues, copy.revision);
         } catch (RuntimeException | Error failure) {
             fail(failure);
             return;
@@ -144,7 +144,7 @@ public final class KeyFollower implements AutoCloseable {
         var passes =
                 cause instanceof CallFailure failure
                         && (failure.reason() == FailureReason.COMPACTED
-                                || (begin.isDone() && failure.reason().isPassing()));
+                                || (begin.isDone() && failure.reason().isTransient()));
         if (end.isDone() || !passes) {
             fail(cause);
             return;

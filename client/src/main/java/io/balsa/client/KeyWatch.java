@@ -63,7 +63,7 @@ public final class KeyWatch implements AutoCloseable {
 
     /// Asks up to which revision there are no further changes. There may be no answer if the watch
     /// loses its member: then ask again.
-    public synchronized void askForProgress() {
+    public synchronized void requestProgress() {
         if (requests == null || end.isDone()) {
             return;
         }
@@ -114,7 +114,7 @@ public final class KeyWatch implements AutoCloseable {
         requests = ClientCalls.asyncBidiStreamingCall(opened, responses);
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(rest.onWire()).build());
         call = opened;
-        var patience = callContext.options().attempt().toNanos();
+        var patience = callContext.options().attemptTimeout().toNanos();
         callContext
                 .runtime()
                 .startAfter(
@@ -156,7 +156,7 @@ public final class KeyWatch implements AutoCloseable {
         }
         var next = callContext.endpointSelector().next(ANYONE, endpoint, failure);
         var delay = delay();
-        if (!failure.reason().isPassing() || next == null || isTooLate(delay)) {
+        if (!failure.reason().isTransient() || next == null || isTooLate(delay)) {
             end.completeExceptionally(failure);
         } else if (delay == 0) {
             attempt(next);
@@ -175,7 +175,7 @@ public final class KeyWatch implements AutoCloseable {
 
     private synchronized boolean isTooLate(long delay) {
         var passed = callContext.runtime().nanoTime() - startNanos;
-        return !hasBegun && passed + delay > callContext.options().deadline().toNanos();
+        return !hasBegun && passed + delay > callContext.options().timeout().toNanos();
     }
 
     private final class Responses implements StreamObserver<WatchResponse> {

@@ -17,8 +17,8 @@ public final class Keys {
     }
 
     /// A copy with another deadline for each call.
-    public Keys within(Duration deadline) {
-        return new Keys(keys.within(deadline));
+    public Keys withTimeout(Duration deadline) {
+        return new Keys(keys.withTimeout(deadline));
     }
 
     /// Writes a text under a key, both as UTF-8. The answer contains the overwritten pair.

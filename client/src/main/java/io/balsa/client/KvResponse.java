@@ -50,10 +50,10 @@ public sealed interface KvResponse {
 
     /// The answer to a range query.
     ///
-    /// @param pairs in the order of their keys, or as the query says
+    /// @param keyValues in the order of their keys, or as the query says
     /// @param more are there more pairs than the limit allowed?
     /// @param count all keys in the range, whatever the limit
-    record Page(Origin origin, List<KeyValue> pairs, boolean more, long count)
+    record Page(Origin origin, List<KeyValue> keyValues, boolean more, long count)
             implements KvResponse {
         static Page of(RangeResponse answer, Origin origin) {
             return new Page(
@@ -65,7 +65,7 @@ public sealed interface KvResponse {
 
         /// The first pair; empty if there is none.
         public Optional<KeyValue> first() {
-            return pairs.stream().findFirst();
+            return keyValues.stream().findFirst();
         }
     }
 

@@ -164,7 +164,7 @@ final class LeaseRenewals {
 
     /// How long to wait for an answer, or before all members are asked again.
     private long patience() {
-        var attempt = callContext.options().attempt().toNanos();
+        var attempt = callContext.options().attemptTimeout().toNanos();
         return leases.stream()
                 .mapToLong(lease -> lease.ttlNanos() / ANSWER_SHARE)
                 .reduce(attempt, Math::min);

@@ -19,8 +19,8 @@ public final class Leases {
     }
 
     /// A copy with another deadline for each call.
-    public Leases within(Duration deadline) {
-        return new Leases(leases.within(deadline));
+    public Leases withTimeout(Duration deadline) {
+        return new Leases(leases.withTimeout(deadline));
     }
 
     /// See [AsyncLeases#grant].
@@ -28,20 +28,20 @@ public final class Leases {
         return BlockingCalls.change(leases.grant(ttl));
     }
 
-    /// A new lease that is renewed until it is closed or lost. See [AsyncLeases#keep(Duration,
+    /// A new lease that is renewed until it is closed or lost. See [AsyncLeases#keepAlive(Duration,
     /// Consumer)].
-    public KeptLease keep(Duration ttl) {
-        return keep(ttl, state -> {});
+    public KeptLease keepAlive(Duration ttl) {
+        return keepAlive(ttl, state -> {});
     }
 
-    /// See [AsyncLeases#keep(Duration, Consumer)].
-    public KeptLease keep(Duration ttl, Consumer<LeaseState> listener) {
-        return await(leases.keep(ttl, listener));
+    /// See [AsyncLeases#keepAlive(Duration, Consumer)].
+    public KeptLease keepAlive(Duration ttl, Consumer<LeaseState> listener) {
+        return await(leases.keepAlive(ttl, listener));
     }
 
-    /// See [AsyncLeases#keep(long, Consumer)].
-    public KeptLease keep(long id, Consumer<LeaseState> listener) {
-        return await(leases.keep(id, listener));
+    /// See [AsyncLeases#keepAlive(long, Consumer)].
+    public KeptLease keepAlive(long id, Consumer<LeaseState> listener) {
+        return await(leases.keepAlive(id, listener));
     }
 
     /// If the thread is interrupted, nobody will hold the lease, so nobody may renew it either.

@@ -16,7 +16,7 @@ public final class RangeQuery {
 
     /// What the answer contains for each key.
     public enum Content {
-        PAIRS,
+        KEY_VALUES,
         /// Pairs without their values.
         KEYS,
         /// Only the number of keys.
@@ -46,7 +46,7 @@ public final class RangeQuery {
     /// At most this many pairs; 0 for no limit.
     ///
     /// @throws IllegalArgumentException if it is negative
-    public RangeQuery limited(int limit) {
+    public RangeQuery limit(int limit) {
         if (limit < 0) {
             throw new IllegalArgumentException("a limit of %d: 0 stands for none".formatted(limit));
         }
@@ -104,7 +104,7 @@ public final class RangeQuery {
 
     /// Only keys whose latest write was from one revision to another, both included; 0 for no
     /// limit.
-    public RangeQuery writtenBetween(long first, long last) {
+    public RangeQuery modifiedBetween(long first, long last) {
         return with(request.toBuilder().setMinModRevision(first).setMaxModRevision(last));
     }
 

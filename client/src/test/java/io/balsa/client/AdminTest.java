@@ -84,13 +84,13 @@ class AdminTest {
         try (var hanging = new HangingLeader()) {
             var options =
                     ClientOptions.of(hanging.endpoint())
-                            .within(LiveGroup.PATIENCE)
-                            .withAttempt(Duration.ofMillis(200));
+                            .withTimeout(LiveGroup.PATIENCE)
+                            .withAttemptTimeout(Duration.ofMillis(200));
             var admin = group.client(options).admin();
             admin.status(Endpoint.parse(hanging.endpoint())); // It is connected.
 
             var membership =
-                    admin.within(Duration.ofSeconds(6))
+                    admin.withTimeout(Duration.ofSeconds(6))
                             .promote(PromoteRequest.newBuilder().addLearners(2).build());
 
             assertThat(membership.getMembersList()).isEmpty();
@@ -110,7 +110,7 @@ class AdminTest {
 
         var failure = catchThrowableOfType(CallFailure.class, () -> admin.remove(request));
 
-        assertThat(failure.reason()).isEqualTo(FailureReason.CHANGE_REFUSED);
+        assertThat(failure.reason()).isEqualTo(FailureReason.CHANGE_REJECTED);
         assertThat(failure.mayHaveHappened()).isFalse();
         assertThat(failure.leader().orElseThrow().getId())
                 .isEqualTo(LiveGroup.leader(servers).state().member().value());
@@ -134,7 +134,7 @@ class AdminTest {
     void saysAtOnceThatAMemberIsDown() throws Exception {
         var server = group.alone();
         var endpoint = LiveGroup.endpointOf(server);
-        var admin = group.client(List.of(server)).admin().within(Duration.ofHours(1));
+        var admin = group.client(List.of(server)).admin().withTimeout(Duration.ofHours(1));
         server.close();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> admin.status(endpoint));

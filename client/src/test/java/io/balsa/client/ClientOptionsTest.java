@@ -17,13 +17,13 @@ class ClientOptionsTest {
     @Test
     void sayWhatMakesNoSense() {
         assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: 1 to 64 make sense");
-        assertThatThrownBy(() -> ClientOptions.of("h:1").within(Duration.ZERO))
+        assertThatThrownBy(() -> ClientOptions.of("h:1").withTimeout(Duration.ZERO))
                 .hasMessageContaining("must be positive");
         assertThatThrownBy(() -> new ClientLimits(1, 257, 1))
                 .hasMessage("257 unanswered writes: the store remembers the answers of 256");
         assertThatThrownBy(() -> new RetryBackoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .hasMessageContaining("must be positive, and not above the other");
-        assertThatThrownBy(() -> RangeQuery.of(KeyRange.ALL).limited(-1))
+        assertThatThrownBy(() -> RangeQuery.of(KeyRange.ALL).limit(-1))
                 .hasMessage("a limit of -1: 0 stands for none");
     }
 

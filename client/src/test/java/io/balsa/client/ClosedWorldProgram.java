@@ -26,7 +26,7 @@ final class ClosedWorldProgram {
 
     private static void use(ClientOptions options) throws InterruptedException {
         var hasChanged = new CountDownLatch(1);
-        try (var client = BalsaClient.of(options.within(Duration.ofSeconds(60)));
+        try (var client = BalsaClient.of(options.withTimeout(Duration.ofSeconds(60)));
                 var settings =
                         client.recipes().configuration("shop/", all -> all.number("stock", 0));
                 var lock = client.recipes().lock("backup").acquire()) {

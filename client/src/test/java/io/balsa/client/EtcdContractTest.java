@@ -39,7 +39,7 @@ class EtcdContractTest {
     @RegisterExtension final LiveGroup group = new LiveGroup();
 
     private BalsaClient client(ServerKind kind) throws Exception {
-        return group.client(ClientOptions.of(kind.start(group)).within(LiveGroup.PATIENCE));
+        return group.client(ClientOptions.of(kind.start(group)).withTimeout(LiveGroup.PATIENCE));
     }
 
     /// etcd would apply it twice. `ExactlyOnceTest` shows what happens with Balsa.
@@ -48,11 +48,11 @@ class EtcdContractTest {
         var etcd = ServerKind.ETCD.start(group);
         var lossy = group.keep(new FaultProxy());
         lossy.forwardTo(Endpoint.parse(etcd).port());
-        var direct = group.client(ClientOptions.of(etcd).within(LiveGroup.PATIENCE)).keys();
+        var direct = group.client(ClientOptions.of(etcd).withTimeout(LiveGroup.PATIENCE)).keys();
         var both =
                 ClientOptions.of("127.0.0.1:" + lossy.port(), etcd)
-                        .within(LiveGroup.PATIENCE)
-                        .withAttempt(LiveGroup.PATIENCE);
+                        .withTimeout(LiveGroup.PATIENCE)
+                        .withAttemptTimeout(LiveGroup.PATIENCE);
         var client = group.client(both);
         client.keys().put("a", "1");
 
@@ -82,13 +82,13 @@ class EtcdContractTest {
         var all = RangeQuery.of(KeyRange.startingWith("a"));
         assertThat(names(keys.range(all.descending(SortBy.VALUE))))
                 .containsExactly("a1", "a2", "a3");
-        assertThat(names(keys.range(all.limited(1)))).containsExactly("a1");
-        assertThat(keys.range(all.limited(1)).more()).isTrue();
+        assertThat(names(keys.range(all.limit(1)))).containsExactly("a1");
+        assertThat(keys.range(all.limit(1)).more()).isTrue();
         assertThat(keys.range(all.with(Content.COUNT)).count()).isEqualTo(3);
         assertThat(keys.range(all.with(Content.KEYS)).first().orElseThrow().text()).isEmpty();
         assertThat(names(keys.range(all.at(first.origin().revision())))).containsExactly("a1");
         var revision = last.origin().revision();
-        assertThat(names(keys.range(all.writtenBetween(revision, 0)))).containsExactly("a1");
+        assertThat(names(keys.range(all.modifiedBetween(revision, 0)))).containsExactly("a1");
         assertThat(names(keys.range(all.createdBetween(first.origin().revision() + 1, 0))))
                 .containsExactly("a2", "a3");
         assertThat(keys.range(all.with(Consistency.LOCAL)).count()).isEqualTo(3);
@@ -96,7 +96,7 @@ class EtcdContractTest {
     }
 
     private static List<String> names(KvResponse.Page page) {
-        return page.pairs().stream().map(KeyValue::name).toList();
+        return page.keyValues().stream().map(KeyValue::name).toList();
     }
 
     @ParameterizedTest
@@ -168,7 +168,7 @@ class EtcdContractTest {
     @EnumSource
     void keepsLeases(ServerKind kind) throws Exception {
         var client = client(kind);
-        var lease = client.leases().keep(Duration.ofSeconds(2));
+        var lease = client.leases().keepAlive(Duration.ofSeconds(2));
         client.keys().put("a", "1", lease.id());
         var status = client.leases().status(lease.id(), true).orElseThrow();
         assertThat(status.keys()).containsExactly(copyFromUtf8("a"));
@@ -204,7 +204,7 @@ class EtcdContractTest {
         while (seen.size() < 3) {
             seen.addAll(subscriber.next().changes());
         }
-        assertThat(seen.get(0).now().text()).isEqualTo("1");
+        assertThat(seen.get(0).current().text()).isEqualTo("1");
         assertThat(seen.get(1).previous().orElseThrow().text()).isEqualTo("1");
         assertThat(seen.get(2).isDeletion()).isTrue();
         requireNonNull(subscriber.subscription).cancel();
@@ -224,7 +224,7 @@ class EtcdContractTest {
         group.keep(keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), shown::complete));
 
         var first = shown.get(60, TimeUnit.SECONDS);
-        assertThat(first.revision()).isEqualTo(first.changes().getLast().now().modRevision());
+        assertThat(first.revision()).isEqualTo(first.changes().getLast().current().modRevision());
     }
 
     private static final class OneByOne implements Flow.Subscriber<KeyChanges> {
@@ -298,7 +298,7 @@ class EtcdContractTest {
         users.enable();
 
         var endpoint = client.callContext().options().endpoints().get(0).toString();
-        var options = ClientOptions.of(endpoint).within(LiveGroup.PATIENCE);
+        var options = ClientOptions.of(endpoint).withTimeout(LiveGroup.PATIENCE);
         var allowed = group.client(options.withLogin(root)).keys();
         allowed.put("a", "1");
         var restricted = group.client(options.withLogin(reader)).keys();

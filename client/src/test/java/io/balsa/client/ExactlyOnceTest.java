@@ -45,8 +45,8 @@ class ExactlyOnceTest {
                 ClientOptions.of(
                                 "127.0.0.1:" + lossy.port(),
                                 servers.get(1).clientAddress().toString())
-                        .withAttempt(Duration.ofSeconds(60))
-                        .within(Duration.ofSeconds(60));
+                        .withAttemptTimeout(Duration.ofSeconds(60))
+                        .withTimeout(Duration.ofSeconds(60));
         var keys = group.client(options).asyncKeys();
         keys.put(KEY, copyFromUtf8("first")).get(60, TimeUnit.SECONDS);
 
@@ -71,7 +71,7 @@ class ExactlyOnceTest {
         first.addAll(rest);
         var options =
                 ClientOptions.of(LiveGroup.endpoints(first).split(","))
-                        .within(Duration.ofSeconds(60));
+                        .withTimeout(Duration.ofSeconds(60));
         var client = group.client(options);
         var answered = new AtomicInteger();
 

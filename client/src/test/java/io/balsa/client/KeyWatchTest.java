@@ -26,7 +26,7 @@ class KeyWatchTest {
     private final List<Long> shown = new ArrayList<>();
 
     private synchronized void add(KeyChanges changes) {
-        changes.changes().forEach(change -> shown.add(change.now().modRevision()));
+        changes.changes().forEach(change -> shown.add(change.current().modRevision()));
     }
 
     private synchronized int count() {
@@ -76,7 +76,9 @@ class KeyWatchTest {
 
     private BalsaClient clientOf(ClientOptions.Login login, int port) {
         return group.client(
-                ClientOptions.of("127.0.0.1:" + port).within(LiveGroup.PATIENCE).withLogin(login));
+                ClientOptions.of("127.0.0.1:" + port)
+                        .withTimeout(LiveGroup.PATIENCE)
+                        .withLogin(login));
     }
 
     @Test
@@ -107,7 +109,7 @@ class KeyWatchTest {
         LiveGroup.await(() -> count() == 1);
 
         client.close();
-        watch.askForProgress();
+        watch.requestProgress();
         closed.complete(null);
 
         assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.CLOSED);
@@ -134,7 +136,8 @@ class KeyWatchTest {
     @Test
     void givesUpWhenNobodyIsFoundInTime() throws Exception {
         var options =
-                ClientOptions.of("127.0.0.1:" + FreePorts.one()).within(Duration.ofMillis(300));
+                ClientOptions.of("127.0.0.1:" + FreePorts.one())
+                        .withTimeout(Duration.ofMillis(300));
         var watch = group.client(options).asyncKeys().watch(KEY, this::add);
 
         assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.UNREACHABLE);

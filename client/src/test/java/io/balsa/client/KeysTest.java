@@ -55,8 +55,8 @@ class KeysTest {
         var servers = group.three();
         var options =
                 ClientOptions.of(LiveGroup.endpoints(servers).split(","))
-                        .within(LiveGroup.PATIENCE)
-                        .withAttempt(LiveGroup.PATIENCE);
+                        .withTimeout(LiveGroup.PATIENCE)
+                        .withAttemptTimeout(LiveGroup.PATIENCE);
         var keys = group.client(options).keys();
         var asked =
                 List.of(1, 2, 3).stream()
@@ -75,7 +75,7 @@ class KeysTest {
         servers.stream().limit(2).forEach(Server::close);
 
         assertThat(value(read(keys, Consistency.LOCAL).first())).isEqualTo("v");
-        var brief = keys.within(Duration.ofMillis(1_500));
+        var brief = keys.withTimeout(Duration.ofMillis(1_500));
         var read =
                 catchThrowableOfType(
                         CallFailure.class, () -> read(brief, Consistency.LINEARIZABLE));
@@ -117,12 +117,12 @@ class KeysTest {
         }
 
         var all = RangeQuery.of(KeyRange.startingWith(copyFromUtf8("a")));
-        var two = keys.range(all.limited(2));
+        var two = keys.range(all.limit(2));
         var names = keys.range(all.with(Content.KEYS).with(Consistency.LOCAL));
 
-        assertThat(two.pairs()).extracting(pair -> pair.name()).containsExactly("a1", "a2");
+        assertThat(two.keyValues()).extracting(pair -> pair.name()).containsExactly("a1", "a2");
         assertThat(two.more()).isTrue();
-        assertThat(names.pairs()).hasSize(3).allMatch(pair -> pair.value().isEmpty());
+        assertThat(names.keyValues()).hasSize(3).allMatch(pair -> pair.value().isEmpty());
         assertThat(keys.range(all.with(Content.COUNT)).count()).isEqualTo(3);
         assertThat(keys.range(RangeQuery.of(KeyRange.ALL)).count()).isEqualTo(4);
     }

@@ -50,7 +50,7 @@ class LeasesTest {
         assertThat(client.keys().text("a")).isEmpty();
         assertThat(leases.status(id, false)).isEmpty();
         assertThat(reason(() -> leases.revoke(id))).isEqualTo(FailureReason.NOT_FOUND);
-        assertThat(reason(() -> leases.keep(id, _ -> {}))).isEqualTo(FailureReason.NOT_FOUND);
+        assertThat(reason(() -> leases.keepAlive(id, _ -> {}))).isEqualTo(FailureReason.NOT_FOUND);
         assertThat(reason(() -> client.keys().put("a", "1", id)))
                 .isEqualTo(FailureReason.NOT_FOUND);
     }
@@ -76,8 +76,8 @@ class LeasesTest {
     @Test
     void closingAKeptLeaseDeletesItsKeysAndStoppingItDoesNot() throws Exception {
         var client = group.client(List.of(group.alone()));
-        var stopped = client.leases().keep(LONG);
-        try (var closed = client.leases().keep(LONG)) {
+        var stopped = client.leases().keepAlive(LONG);
+        try (var closed = client.leases().keepAlive(LONG)) {
             assertThat(closed.state()).isEqualTo(LeaseState.HELD);
             client.keys().put("closed", "1", closed.id());
             client.keys().put("stopped", "1", stopped.id());
@@ -97,7 +97,7 @@ class LeasesTest {
         var endpoints = new ArrayList<>(List.of(leader));
         endpoints.addAll(LiveGroup.without(leader, servers));
         var client = group.client(endpoints);
-        var lease = client.leases().keep(TTL, states::add);
+        var lease = client.leases().keepAlive(TTL, states::add);
         client.keys().put("a", "1", lease.id());
 
         leader.close();
@@ -117,10 +117,10 @@ class LeasesTest {
         var client =
                 group.client(
                         ClientOptions.of(endpoints)
-                                .within(LiveGroup.PATIENCE)
-                                .withAttempt(Duration.ofSeconds(1)));
+                                .withTimeout(LiveGroup.PATIENCE)
+                                .withAttemptTimeout(Duration.ofSeconds(1)));
         var direct = group.client(List.of(server));
-        var lease = client.leases().keep(TTL, states::add);
+        var lease = client.leases().keepAlive(TTL, states::add);
 
         proxies.get(0).cut();
         awaitRenewal(direct, lease);
@@ -153,7 +153,7 @@ class LeasesTest {
         var proxy = proxy(server);
         var client = group.client(ClientOptions.of("127.0.0.1:" + proxy.port()));
         var direct = group.client(List.of(server)).keys();
-        var lease = client.leases().keep(SHORT, states::add);
+        var lease = client.leases().keepAlive(SHORT, states::add);
         direct.put("a", "1", lease.id());
 
         proxy.cut();
@@ -167,7 +167,7 @@ class LeasesTest {
     @Test
     void theHolderHearsThatTheLeaseWasRevoked() throws Exception {
         var client = group.client(List.of(group.alone()));
-        var lease = client.leases().keep(SHORT, states::add);
+        var lease = client.leases().keepAlive(SHORT, states::add);
         client.leases().revoke(lease.id());
 
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.NOT_FOUND);
@@ -178,7 +178,7 @@ class LeasesTest {
     void aLeaseThatNobodyWaitedForIsNotKept() throws Exception {
         var client = group.client(List.of(group.alone()));
         Thread.currentThread().interrupt();
-        assertThat(reason(() -> client.leases().keep(SHORT))).isEqualTo(FailureReason.CLOSED);
+        assertThat(reason(() -> client.leases().keepAlive(SHORT))).isEqualTo(FailureReason.CLOSED);
         assertThat(Thread.interrupted()).isTrue();
 
         LiveGroup.await(() -> !client.leases().list().isEmpty());
@@ -191,7 +191,7 @@ class LeasesTest {
         var id = client.leases().grant(TTL).id();
         var kept = new ArrayList<CompletableFuture<KeptLease>>();
         for (var i = 0; i < 12_000; i++) {
-            kept.add(client.asyncLeases().keep(id, _ -> {}));
+            kept.add(client.asyncLeases().keepAlive(id, _ -> {}));
         }
         for (var lease : kept) {
             assertThat(lease.get(60, TimeUnit.SECONDS).id()).isEqualTo(id);
@@ -201,7 +201,7 @@ class LeasesTest {
     @Test
     void aClosedClientKeepsNothing() throws Exception {
         var client = group.client(List.of(group.alone()));
-        var lease = client.leases().keep(LONG);
+        var lease = client.leases().keepAlive(LONG);
         client.close();
 
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.CLOSED);

@@ -10,7 +10,7 @@ final class LiveGroup extends TestGroup {
     /// A client with long timeouts that asks these members in this order.
     BalsaClient client(List<Server> servers) {
         var endpoints = servers.stream().map(TestGroup::endpoint).toArray(String[]::new);
-        return client(ClientOptions.of(endpoints).within(PATIENCE));
+        return client(ClientOptions.of(endpoints).withTimeout(PATIENCE));
     }
 
     BalsaClient client(ClientOptions options) {

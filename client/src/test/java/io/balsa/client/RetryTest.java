@@ -76,8 +76,8 @@ class RetryTest {
         var other = group.keep(new ScriptedMember());
         var options =
                 ClientOptions.of(silent.endpoint(), other.endpoint())
-                        .within(LiveGroup.PATIENCE)
-                        .withAttempt(Duration.ofSeconds(2));
+                        .withTimeout(LiveGroup.PATIENCE)
+                        .withAttemptTimeout(Duration.ofSeconds(2));
         var keys = group.client(options).keys();
 
         assertThat(keys.range(KeyRange.of(KEY)).origin().revision()).isEqualTo(7);
@@ -122,7 +122,7 @@ class RetryTest {
         var member = group.keep(new ScriptedMember()).answers().answers().keepsSilent();
         var keys = group.client(patient(member)).keys();
         keys.put("k", "0"); // It is connected, and has a session.
-        var brief = keys.within(Duration.ofSeconds(1));
+        var brief = keys.withTimeout(Duration.ofSeconds(1));
 
         var failure = catchThrowableOfType(CallFailure.class, () -> brief.put("k", "1"));
 
@@ -137,7 +137,7 @@ class RetryTest {
         var member = group.keep(new ScriptedMember()).answers().answers().fails(away).keepsSilent();
         var keys = group.client(patient(member)).keys();
         keys.put("k", "0"); // It is connected, and has a session.
-        var brief = keys.within(Duration.ofSeconds(1));
+        var brief = keys.withTimeout(Duration.ofSeconds(1));
 
         var failure = catchThrowableOfType(CallFailure.class, () -> brief.put("k", "1"));
 
@@ -152,7 +152,7 @@ class RetryTest {
         try (var member = new ScriptedMember()) {
             endpoint = member.endpoint();
         }
-        var options = ClientOptions.of(endpoint).within(Duration.ofMillis(500));
+        var options = ClientOptions.of(endpoint).withTimeout(Duration.ofMillis(500));
         var keys = group.client(options).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
@@ -182,10 +182,10 @@ class RetryTest {
         var member = group.keep(new ScriptedMember()).answers();
         var keys = group.client(patient(member)).asyncKeys();
         var waiting = new ArrayList<CompletableFuture<?>>();
-        for (var i = 0; i < ClientLimits.STORE_ANSWERS_MAX; i++) {
+        for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
             member.keepsSilent();
         }
-        for (var i = 0; i < ClientLimits.STORE_ANSWERS_MAX; i++) {
+        for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
             waiting.add(keys.put(KEY, KEY));
         }
 
@@ -215,8 +215,8 @@ class RetryTest {
 
     private static ClientOptions patient(ScriptedMember member) {
         return ClientOptions.of(member.endpoint())
-                .within(LiveGroup.PATIENCE)
-                .withAttempt(LiveGroup.PATIENCE);
+                .withTimeout(LiveGroup.PATIENCE)
+                .withAttemptTimeout(LiveGroup.PATIENCE);
     }
 
     private static io.balsa.wire.v1.ErrorDetail.Reason reason(String name) {

@@ -61,7 +61,7 @@ class SecuredTest {
                         failure ->
                                 assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE))
                 .hasStackTraceContaining("it wants to see a certificate, and none was shown");
-        var hurried = anonymous.within(Duration.ofSeconds(1));
+        var hurried = anonymous.withTimeout(Duration.ofSeconds(1));
         assertThatThrownBy(() -> group.client(hurried).keys().put("a", "2"))
                 .isInstanceOfSatisfying(
                         CallFailure.class,
@@ -116,6 +116,6 @@ class SecuredTest {
         var credentials = group.keep(Credentials.open("a client", files));
         return ClientOptions.of(server.clientAddress().toString())
                 .withSecurity(new ConnectionSecurity.Tls(credentials))
-                .within(LiveGroup.PATIENCE);
+                .withTimeout(LiveGroup.PATIENCE);
     }
 }

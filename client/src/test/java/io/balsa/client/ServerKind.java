@@ -17,7 +17,8 @@ public enum ServerKind {
         }
         assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
         var endpoint = group.keep(new EtcdProcess()).endpoint();
-        try (var client = BalsaClient.of(ClientOptions.of(endpoint).within(TestGroup.PATIENCE))) {
+        try (var client =
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestGroup.PATIENCE))) {
             assertThat(client.keys().get("ready")).isEmpty();
         }
         return endpoint;

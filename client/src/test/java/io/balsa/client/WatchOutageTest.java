@@ -34,7 +34,7 @@ class WatchOutageTest {
         var server = group.alone();
         network.forwardTo(server.clientAddress().port());
         writer = group.client(List.of(server)).keys();
-        var options = ClientOptions.of(endpoint).within(LiveGroup.PATIENCE);
+        var options = ClientOptions.of(endpoint).withTimeout(LiveGroup.PATIENCE);
         client = group.keep(BalsaClient.of(options, machine));
     }
 
@@ -46,7 +46,7 @@ class WatchOutageTest {
     }
 
     private void show(KeyChanges changes) {
-        changes.changes().forEach(change -> shown.add(change.now().text()));
+        changes.changes().forEach(change -> shown.add(change.current().text()));
     }
 
     @Test

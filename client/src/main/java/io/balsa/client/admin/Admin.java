@@ -28,8 +28,8 @@ public final class Admin {
     }
 
     /// A copy with another deadline for each call.
-    public Admin within(Duration deadline) {
-        return new Admin(admin.within(deadline));
+    public Admin withTimeout(Duration deadline) {
+        return new Admin(admin.withTimeout(deadline));
     }
 
     /// See [AsyncAdmin#status].

@@ -50,7 +50,7 @@ public final class AsyncAdmin {
     }
 
     /// A copy with another deadline for each call.
-    public AsyncAdmin within(Duration deadline) {
+    public AsyncAdmin withTimeout(Duration deadline) {
         return new AsyncAdmin(callContext, deadline);
     }
 

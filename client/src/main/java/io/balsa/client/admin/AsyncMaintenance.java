@@ -31,7 +31,7 @@ public final class AsyncMaintenance {
     }
 
     /// A copy with another deadline for each call.
-    public AsyncMaintenance within(Duration deadline) {
+    public AsyncMaintenance withTimeout(Duration deadline) {
         return new AsyncMaintenance(callContext, deadline);
     }
 

@@ -20,8 +20,8 @@ public final class Maintenance {
     }
 
     /// A copy with another deadline for each call.
-    public Maintenance within(Duration deadline) {
-        return new Maintenance(maintenance.within(deadline));
+    public Maintenance withTimeout(Duration deadline) {
+        return new Maintenance(maintenance.withTimeout(deadline));
     }
 
     /// See [AsyncMaintenance#status].

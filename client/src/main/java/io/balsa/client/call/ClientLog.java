@@ -40,7 +40,7 @@ public final class ClientLog {
 
     /// An attempt at this member has failed.
     void onFailure(Endpoint member, CallFailure failure) {
-        if (failure.reason().isPassing()) {
+        if (failure.reason().isTransient()) {
             failures.computeIfAbsent(member, Failures::new).add(failure);
         }
     }

@@ -106,7 +106,7 @@ public final class Connections implements AutoCloseable {
                         .disableRetry()
                         .keepAliveTime(QUIET_SECONDS_MAX, SECONDS)
                         .keepAliveTimeout(ECHO_SECONDS_MAX, SECONDS)
-                        .maxInboundMessageSize(options.limits().answerBytesMax());
+                        .maxInboundMessageSize(options.limits().responseBytesMax());
         var token = options.adminToken();
         if (token != null) {
             builder.intercept(new AdminTokenInterceptor(token));

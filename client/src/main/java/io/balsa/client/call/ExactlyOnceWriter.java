@@ -37,7 +37,7 @@ public final class ExactlyOnceWriter {
 
     public ExactlyOnceWriter(CallContext callContext) {
         this.callContext = callContext;
-        this.room = new Semaphore(callContext.options().limits().unansweredWritesMax());
+        this.room = new Semaphore(callContext.options().limits().pendingWritesMax());
     }
 
     /// Sends a write.
@@ -47,7 +47,7 @@ public final class ExactlyOnceWriter {
             MethodDescriptor<Q, A> method, Q message, Duration time) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(
-                    Session.full(callContext.options().limits().unansweredWritesMax()));
+                    Session.full(callContext.options().limits().pendingWritesMax()));
         }
         return writeOnce(new Write<>(method, message), time)
                 .whenComplete((answer, failure) -> room.release());
@@ -77,7 +77,7 @@ public final class ExactlyOnceWriter {
         var start = callContext.runtime().nanoTime();
         var opening = session.copy();
         // With the whole deadline, the opening ends first, and says why.
-        if (!opening.isDone() && time.compareTo(callContext.options().deadline()) < 0) {
+        if (!opening.isDone() && time.compareTo(callContext.options().timeout()) < 0) {
             callContext
                     .runtime()
                     .startAfter(
@@ -125,14 +125,14 @@ public final class ExactlyOnceWriter {
 
     private CompletableFuture<Session> open() {
         var options = callContext.options();
-        var opened = new Session(options.limits().unansweredWritesMax(), new SecureRandom());
+        var opened = new Session(options.limits().pendingWritesMax(), new SecureRandom());
         var once = opened.opening();
         var request =
                 ExecuteRequest.newBuilder()
                         .setOpenSession(OpenSession.getDefaultInstance())
                         .setOnce(once)
                         .build();
-        var time = Duration.ofNanos((long) (options.deadline().toNanos() * OPENING_SHARE));
+        var time = Duration.ofNanos((long) (options.timeout().toNanos() * OPENING_SHARE));
         return callContext
                 .call(
                         CallRequest.anyone(KVServiceGrpc.getExecuteMethod(), request, Repeat.ONCE),
@@ -164,9 +164,9 @@ public final class ExactlyOnceWriter {
         var failure = failure(thrown);
         if (failure.reason() == FailureReason.TIMED_OUT) {
             var told = failure.getCause() instanceof CallFailure known ? known : null;
-            return CallFailure.late(time, told, false);
+            return CallFailure.timedOut(time, told, false);
         }
-        return failure.certainly();
+        return failure.asNotApplied();
     }
 
     private static CallFailure failure(Throwable thrown) {

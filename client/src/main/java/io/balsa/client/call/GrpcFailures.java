@@ -72,7 +72,7 @@ public final class GrpcFailures {
             return "%s: no answer in time".formatted(endpoint);
         }
         if (isAnswerTooLarge(status)) {
-            return ("%s: the answer is larger than ClientLimits.answerBytesMax: ask for less at a"
+            return ("%s: the answer is larger than ClientLimits.responseBytesMax: ask for less at a"
                             + " time")
                     .formatted(endpoint);
         }
@@ -118,7 +118,7 @@ public final class GrpcFailures {
             case REASON_TIMED_OUT -> FailureReason.TIMED_OUT;
             case REASON_STOPPED -> FailureReason.STOPPED;
             case REASON_SESSION_LOST -> FailureReason.SESSION_LOST;
-            case REASON_CHANGE_REFUSED -> FailureReason.CHANGE_REFUSED;
+            case REASON_CHANGE_REFUSED -> FailureReason.CHANGE_REJECTED;
             case REASON_ALREADY_INITIALIZED -> FailureReason.ALREADY_INITIALIZED;
             case REASON_UNSPECIFIED, UNRECOGNIZED -> reason(status);
         };

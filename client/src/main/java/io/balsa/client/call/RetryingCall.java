@@ -55,7 +55,7 @@ final class RetryingCall<Q, A> {
             attempt(endpoint);
             return;
         }
-        var nanos = Math.min(leftNanos(), options.attempt().toNanos());
+        var nanos = Math.min(leftNanos(), options.attemptTimeout().toNanos());
         try {
             Results.ignore(
                     LeaderSearch.among(options.endpoints(), connections, nanos)
@@ -102,7 +102,7 @@ final class RetryingCall<Q, A> {
                             ? connection.newCall(request.method(), callOptions)
                             : SessionHeader.of(once, failedTries == 0)
                                     .interceptCall(request.method(), callOptions, connection);
-            var isCutShort = nanos < options.attempt().toNanos();
+            var isCutShort = nanos < options.attemptTimeout().toNanos();
             var answer = new Answer(endpoint, isCutShort);
             ClientCalls.asyncUnaryCall(call, request.message(), answer);
         } catch (CallFailure closed) {
@@ -114,8 +114,9 @@ final class RetryingCall<Q, A> {
     /// that hangs would leave none for the next one.
     private long share(long left) {
         return switch (request.repeat()) {
-            case READ, ONCE -> Math.min(left, options.attempt().toNanos());
-            case PATIENTLY -> Math.min(left, Math.max(options.attempt().toNanos(), left / 2));
+            case READ, ONCE -> Math.min(left, options.attemptTimeout().toNanos());
+            case PATIENTLY ->
+                    Math.min(left, Math.max(options.attemptTimeout().toNanos(), left / 2));
             case ENDLESSLY, IF_NOT_DONE, NEVER -> left;
         };
     }
@@ -166,15 +167,15 @@ final class RetryingCall<Q, A> {
                     case IF_NOT_DONE -> !failure.mayHaveHappened();
                     case NEVER -> false;
                 };
-        return isAllowed && failure.reason().isPassing();
+        return isAllowed && failure.reason().isTransient();
     }
 
     private CallFailure late() {
-        return CallFailure.late(time, failedAttempts.mostTelling(), mayHaveHappened);
+        return CallFailure.timedOut(time, failedAttempts.mostTelling(), mayHaveHappened);
     }
 
     private void fail(CallFailure failure) {
-        result.completeExceptionally(mayHaveHappened ? failure.afterDoubt() : failure);
+        result.completeExceptionally(mayHaveHappened ? failure.asIndeterminate() : failure);
     }
 
     /// Receives the answer to one attempt.

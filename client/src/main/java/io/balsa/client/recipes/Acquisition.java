@@ -59,7 +59,7 @@ final class Acquisition {
 
     static Acquisition begin(AsyncKeys keys, AsyncLeases leases, Wish wish) {
         var acquisition = new Acquisition(keys, leases, wish);
-        var lease = leases.keep(wish.ttl, acquisition.listeners);
+        var lease = leases.keepAlive(wish.ttl, acquisition.listeners);
         Results.ignore(lease.thenAccept(acquisition::enter).exceptionally(acquisition::fail));
         Results.ignore(
                 acquisition.result.whenComplete((held, failure) -> {
@@ -95,7 +95,7 @@ final class Acquisition {
     }
 
     /// The same without a thread that waits.
-    CompletableFuture<Optional<HeldLock>> within(Duration patience) {
+    CompletableFuture<Optional<HeldLock>> awaitAsync(Duration patience) {
         var later = CompletableFuture.delayedExecutor(patience.toNanos(), NANOSECONDS);
         Results.ignore(isBehind.thenRunAsync(() -> result.cancel(false), later));
         return result.handle((held, failure) -> {
@@ -159,7 +159,7 @@ final class Acquisition {
     /// @param first the step that has read who is ahead in the first queue
     private void proceed(Place place, Committed seen, int first) {
         for (var i = 0; i < wish.queues.size(); i++) {
-            var ahead = seen.page(first + i).pairs();
+            var ahead = seen.page(first + i).keyValues();
             if (ahead.size() >= wish.queues.get(i).permits()) {
                 await(place, range(wish.queues.get(i), ahead), seen.origin().revision());
                 return;

@@ -51,15 +51,15 @@ public final class CachedPrefix implements AutoCloseable {
 
     // What follows is guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
-    private SortedMap<ByteString, KeyValue> pairs = newMap();
+    private SortedMap<ByteString, KeyValue> keyValues = newMap();
     private long revision;
     private @Nullable State state;
     private @Nullable KeyFollower follower;
 
     /// The keys at a revision. It never changes.
     ///
-    /// @param pairs by key, in the order of their bytes
-    public record State(long revision, SortedMap<ByteString, KeyValue> pairs) {}
+    /// @param keyValues by key, in the order of their bytes
+    public record State(long revision, SortedMap<ByteString, KeyValue> keyValues) {}
 
     private record Waiter(long revision, CompletableFuture<Void> reached) {}
 
@@ -96,14 +96,14 @@ public final class CachedPrefix implements AutoCloseable {
 
     /// A key as it is in this copy.
     public synchronized Optional<KeyValue> get(ByteString key) {
-        return Optional.ofNullable(pairs.get(key));
+        return Optional.ofNullable(keyValues.get(key));
     }
 
     /// All keys as they are now in this copy.
     public synchronized State state() {
         if (state == null) {
             var copy = newMap();
-            copy.putAll(pairs);
+            copy.putAll(keyValues);
             state = new State(revision, Collections.unmodifiableSortedMap(copy));
         }
         return state;
@@ -151,11 +151,11 @@ public final class CachedPrefix implements AutoCloseable {
         }
         var waiter = new Waiter(revision, new CompletableFuture<>());
         waiters.add(waiter);
-        askForProgress(waiter);
+        requestProgress(waiter);
         return waiter.reached;
     }
 
-    private synchronized void askForProgress(Waiter waiter) {
+    private synchronized void requestProgress(Waiter waiter) {
         if (waiter.reached.isDone() || revision >= waiter.revision) {
             waiters.remove(waiter);
         } else if (follower == null || hasEnded) {
@@ -163,8 +163,8 @@ public final class CachedPrefix implements AutoCloseable {
             var ended = new CallFailure(FailureReason.CLOSED, "the cache has ended", false);
             runtime.start(() -> waiter.reached.completeExceptionally(ended));
         } else {
-            follower.askForProgress();
-            runtime.startAfter(ASK_NANOS, () -> askForProgress(waiter));
+            follower.requestProgress();
+            runtime.startAfter(ASK_NANOS, () -> requestProgress(waiter));
         }
     }
 
@@ -196,17 +196,17 @@ public final class CachedPrefix implements AutoCloseable {
     }
 
     private synchronized void replace(List<KeyValue> copied, long copiedRevision) {
-        pairs = newMap();
-        copied.forEach(pair -> pairs.put(pair.key(), pair));
+        keyValues = newMap();
+        copied.forEach(pair -> keyValues.put(pair.key(), pair));
         move(copiedRevision);
     }
 
     private synchronized void apply(KeyChanges changes) {
         for (var change : changes.changes()) {
             if (change.isDeletion()) {
-                pairs.remove(change.now().key());
+                keyValues.remove(change.current().key());
             } else {
-                pairs.put(change.now().key(), change.now());
+                keyValues.put(change.current().key(), change.current());
             }
         }
         move(changes.revision());
@@ -226,7 +226,7 @@ public final class CachedPrefix implements AutoCloseable {
 
     private final class Changes implements KeyFollower.Listener {
         @Override
-        public void onCopy(List<KeyValue> copied, long copiedRevision) {
+        public void onSnapshot(List<KeyValue> copied, long copiedRevision) {
             replace(copied, copiedRevision);
             tell();
         }

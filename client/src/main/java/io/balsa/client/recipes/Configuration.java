@@ -13,8 +13,8 @@ import java.util.function.Function;
 
 /// Settings that are loaded again when somebody changes them.
 ///
-/// Changes of one transaction arrive together. Settings that make no sense change nothing:
-/// [#problem] says what is wrong with them.
+/// Changes of one transaction arrive together. Settings that make no sense change nothing: [#error]
+/// says what is wrong with them.
 ///
 /// @param <T> the program's own type for its settings
 public final class Configuration<T> implements AutoCloseable {
@@ -23,7 +23,7 @@ public final class Configuration<T> implements AutoCloseable {
     private final Function<Settings, T> reader;
     private final List<Consumer<T>> listeners = new CopyOnWriteArrayList<>();
     private volatile T current;
-    private volatile @Nullable RuntimeException problem;
+    private volatile @Nullable RuntimeException error;
 
     /// @throws RuntimeException if the first settings make no sense: what the reader threw
     Configuration(CachedPrefix cache, String prefix, Function<Settings, T> reader) {
@@ -41,7 +41,7 @@ public final class Configuration<T> implements AutoCloseable {
 
     private Settings settings(CachedPrefix.State state) {
         var values = new HashMap<String, String>();
-        for (KeyValue pair : state.pairs().values()) {
+        for (KeyValue pair : state.keyValues().values()) {
             values.put(pair.name().substring(prefixLength), pair.text());
         }
         return new Settings(values, state.revision());
@@ -53,10 +53,10 @@ public final class Configuration<T> implements AutoCloseable {
         try {
             loaded = reader.apply(settings(state));
         } catch (RuntimeException wrong) {
-            problem = wrong;
+            error = wrong;
             return;
         }
-        problem = null;
+        error = null;
         if (!loaded.equals(current)) {
             current = loaded;
             listeners.forEach(listener -> listener.accept(loaded));
@@ -70,8 +70,8 @@ public final class Configuration<T> implements AutoCloseable {
 
     /// What is wrong with the settings as they are in the group; empty if they are the [#current]
     /// ones.
-    public Optional<RuntimeException> problem() {
-        return Optional.ofNullable(problem);
+    public Optional<RuntimeException> error() {
+        return Optional.ofNullable(error);
     }
 
     /// Tells a listener the settings whenever they have changed.

@@ -36,12 +36,12 @@ public final class DistributedBarrier {
     }
 
     /// Lets everybody through who waits, or comes later.
-    public void lift() {
-        Results.ignore(BlockingCalls.change(liftAsync()));
+    public void release() {
+        Results.ignore(BlockingCalls.change(releaseAsync()));
     }
 
     /// The same without a thread that waits.
-    public CompletableFuture<Void> liftAsync() {
+    public CompletableFuture<Void> releaseAsync() {
         return keys.delete(KeyRange.of(name)).thenAccept(Results::ignore);
     }
 

@@ -61,6 +61,6 @@ public final class DistributedLock {
     ///
     /// @return completes with nothing if others still have it
     public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration patience) {
-        return recipes.acquire(queues, "").within(patience);
+        return recipes.acquire(queues, "").awaitAsync(patience);
     }
 }

@@ -69,7 +69,7 @@ public final class Election {
         var first =
                 RangeQuery.of(KeyRange.startingWith(queue.ahead()))
                         .ascending(SortBy.CREATE_REVISION)
-                        .limited(1);
+                        .limit(1);
         return BlockingCalls.read(recipes.keys().range(first)).first();
     }
 
@@ -79,7 +79,7 @@ public final class Election {
         var candidates = recipes.cache(name + "/");
         candidates.onChange(now ->
                 listener.accept(
-                        now.pairs().values().stream()
+                        now.keyValues().values().stream()
                                 .min(comparingLong(KeyValue::createRevision))));
         return candidates;
     }

@@ -50,6 +50,6 @@ record Queue(String own, String ahead, int permits) {
         return RangeQuery.of(KeyRange.startingWith(ahead))
                 .with(RangeQuery.Content.KEYS)
                 .descending(SortBy.CREATE_REVISION)
-                .limited(permits);
+                .limit(permits);
     }
 }

@@ -92,7 +92,9 @@ public final class Registration implements AutoCloseable {
         if (!isHealthy()) {
             revoke(takeLease());
         } else if (!isRegistered()) {
-            return recipes.leases().keep(recipes.ttl(), state -> {}).thenCompose(this::register);
+            return recipes.leases()
+                    .keepAlive(recipes.ttl(), state -> {})
+                    .thenCompose(this::register);
         }
         return CompletableFuture.completedFuture(null);
     }

@@ -25,7 +25,7 @@ public final class ServiceInstances implements AutoCloseable {
     }
 
     private List<ServiceInstance> all(CachedPrefix.State state) {
-        return state.pairs().values().stream().map(reader).toList();
+        return state.keyValues().values().stream().map(reader).toList();
     }
 
     /// One after the other; empty if there is none.

@@ -53,7 +53,7 @@ public final class AsyncUsers {
     }
 
     /// A copy with another deadline for each call.
-    public AsyncUsers within(Duration deadline) {
+    public AsyncUsers withTimeout(Duration deadline) {
         return new AsyncUsers(callContext, deadline);
     }
 

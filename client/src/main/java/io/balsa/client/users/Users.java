@@ -20,8 +20,8 @@ public final class Users {
     }
 
     /// A copy with another deadline for each call.
-    public Users within(Duration deadline) {
-        return new Users(users.within(deadline));
+    public Users withTimeout(Duration deadline) {
+        return new Users(users.withTimeout(deadline));
     }
 
     /// See [AsyncUsers#enable].

@@ -76,7 +76,7 @@ class GrpcFailuresTest {
                         .asRuntimeException();
 
         assertThat(GrpcFailures.of(refused, MEMBER, false))
-                .hasMessageContaining("ClientLimits.answerBytesMax: ask for less")
+                .hasMessageContaining("ClientLimits.responseBytesMax: ask for less")
                 .extracting(CallFailure::reason)
                 .isEqualTo(FailureReason.TOO_LARGE);
     }

@@ -41,7 +41,8 @@ class LockFaultsTest {
     @RegisterExtension final TestGroup group = new TestGroup();
 
     private BalsaClient client(String... endpoints) {
-        return group.keep(BalsaClient.of(ClientOptions.of(endpoints).within(TestGroup.PATIENCE)));
+        return group.keep(
+                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestGroup.PATIENCE)));
     }
 
     private FaultProxy proxy(Server server) {
@@ -84,7 +85,7 @@ class LockFaultsTest {
                 group.keep(
                         BalsaClient.of(
                                 ClientOptions.of("127.0.0.1:" + proxy.port())
-                                        .within(Duration.ofSeconds(5))));
+                                        .withTimeout(Duration.ofSeconds(5))));
         var held = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
         var next = client(TestGroup.endpoint(server)).recipes().lock("a").acquireAsync();
 

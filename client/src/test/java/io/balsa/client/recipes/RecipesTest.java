@@ -51,7 +51,8 @@ class RecipesTest {
     }
 
     private BalsaClient client(String endpoint) {
-        return group.keep(BalsaClient.of(ClientOptions.of(endpoint).within(TestGroup.PATIENCE)));
+        return group.keep(
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestGroup.PATIENCE)));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
@@ -168,7 +169,7 @@ class RecipesTest {
         assertThat(barrier.await(Duration.ofMillis(1))).isFalse();
 
         var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestGroup.PATIENCE));
-        barrier.lift();
+        barrier.release();
         assertThat(get(passed)).isTrue();
     }
 
@@ -181,10 +182,10 @@ class RecipesTest {
         var isFirstRead = new AtomicBoolean(true);
         var slow =
                 ClientOptions.of(endpoint)
-                        .within(TestGroup.PATIENCE)
+                        .withTimeout(TestGroup.PATIENCE)
                         .withObserver(attempt -> {
                             if (attempt.failure().isEmpty() && isFirstRead.getAndSet(false)) {
-                                barrier.lift();
+                                barrier.release();
                                 barrier.set();
                                 owner.keys().compact(owner.keys().put("b", "").origin().revision());
                             }
@@ -269,11 +270,11 @@ class RecipesTest {
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(changed);
 
         keys.put("config/web/port", "http");
-        TestGroup.await(() -> web.problem().isPresent());
-        assertThat(web.problem().orElseThrow()).hasMessage("port is 'http', not a whole number");
+        TestGroup.await(() -> web.error().isPresent());
+        assertThat(web.error().orElseThrow()).hasMessage("port is 'http', not a whole number");
         assertThat(web.current()).isEqualTo(changed);
         keys.put("config/web/port", "8080");
-        TestGroup.await(() -> web.problem().isEmpty());
+        TestGroup.await(() -> web.error().isEmpty());
         assertThat(seen).isEmpty();
     }
 
@@ -305,9 +306,9 @@ class RecipesTest {
         assertThat(cache.await(last, TestGroup.PATIENCE)).isTrue();
         var state = cache.state();
         assertThat(state.revision()).isGreaterThanOrEqualTo(last);
-        assertThat(List.copyOf(state.pairs().values()))
-                .isEqualTo(keys.range(KeyRange.startingWith("a/")).pairs());
-        assertThat(state.pairs()).hasSize(2);
+        assertThat(List.copyOf(state.keyValues().values()))
+                .isEqualTo(keys.range(KeyRange.startingWith("a/")).keyValues());
+        assertThat(state.keyValues()).hasSize(2);
     }
 
     @Test
@@ -317,11 +318,11 @@ class RecipesTest {
         var sizes = new CopyOnWriteArrayList<Integer>();
 
         cache.onChange(state -> {
-            if (state.pairs().isEmpty()) {
+            if (state.keyValues().isEmpty()) {
                 client.keys().put("a/1", "");
                 assertThat(cache.refresh(TestGroup.PATIENCE)).isTrue();
             }
-            sizes.add(state.pairs().size());
+            sizes.add(state.keyValues().size());
         });
 
         TestGroup.await(() -> sizes.size() == 2);

@@ -53,7 +53,7 @@ final class SharedKeys {
 
     void onApplied(KvStore store) {
         for (var next = revision() + 1; next <= store.revision(); next++) {
-            var pairs = ((RangeResult) store.read(ALL.at(next))).pairs();
+            var pairs = ((RangeResult) store.read(ALL.at(next))).keyValues();
             byRevision.put(next, pairs.stream().map(SharedKeys::ofClient).toList());
             var sum = number(COUNTER, next);
             var amount = sum - number(COUNTER, next - 1);
@@ -126,7 +126,7 @@ final class SharedKeys {
                     "CachesMoveOn",
                     "a cache is at %d, before %d".formatted(state.revision(), revisionMin));
         }
-        if (!List.copyOf(state.pairs().values()).equals(byRevision.get(state.revision()))) {
+        if (!List.copyOf(state.keyValues().values()).equals(byRevision.get(state.revision()))) {
             fail("CachesAreExact", "a cache differs from the store at " + state.revision());
         }
     }

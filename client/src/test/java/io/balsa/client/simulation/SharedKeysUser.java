@@ -144,12 +144,12 @@ final class SharedKeysUser {
     private CompletableFuture<Void> changeBarrier() {
         var barrier = recipes.barrier(SharedKeys.BARRIER);
         if (world.random().nextBoolean()) {
-            return barrier.liftAsync();
+            return barrier.releaseAsync();
         }
         return barrier.setAsync()
                 .thenCompose(_ ->
                         isFinishing
-                                ? barrier.liftAsync()
+                                ? barrier.releaseAsync()
                                 : CompletableFuture.completedFuture(null));
     }
 

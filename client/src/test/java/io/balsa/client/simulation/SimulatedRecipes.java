@@ -186,8 +186,8 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             var channel = new ConnectionSecurity.InProcess(() -> connections.channelOf(process));
             var options =
                     ClientOptions.of("simulated:1")
-                            .within(Duration.ofNanos(5 * world.electionMaxNanos()))
-                            .withAttempt(Duration.ofNanos(world.electionMaxNanos()))
+                            .withTimeout(Duration.ofNanos(5 * world.electionMaxNanos()))
+                            .withAttemptTimeout(Duration.ofNanos(world.electionMaxNanos()))
                             .withSecurity(channel);
             return SimulatedClient.of(options, process);
         }

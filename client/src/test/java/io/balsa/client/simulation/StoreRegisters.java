@@ -76,7 +76,7 @@ final class StoreRegisters implements RegisterStateMachine<KvResult> {
     public Answer read(String key) {
         var found = (RangeResult) store.read(RangeQuery.of(KeyRange.of(Bytes.of(key))));
         return new Answer.Value(
-                found.pairs().isEmpty() ? null : found.pairs().getFirst().value().text());
+                found.keyValues().isEmpty() ? null : found.keyValues().getFirst().value().text());
     }
 
     @Override

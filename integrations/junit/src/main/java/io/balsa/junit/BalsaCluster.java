@@ -65,7 +65,7 @@ public final class BalsaCluster
     /// A client of all members, which is closed when they end.
     public BalsaClient client() {
         if (client == null) {
-            client = BalsaClient.of(ClientOptions.of(endpoints()).within(PATIENCE));
+            client = BalsaClient.of(ClientOptions.of(endpoints()).withTimeout(PATIENCE));
         }
         return client;
     }
@@ -85,21 +85,21 @@ public final class BalsaCluster
 
     /// Separates these members from all others, until [#reconnect]: no message between the two
     /// sides arrives. Clients still reach all members.
-    public void separate(BalsaMember... side) {
+    public void partition(BalsaMember... side) {
         var here = List.of(side);
         var there = members.stream().filter(member -> !here.contains(member)).toList();
         here.forEach(member -> member.separateFrom(there));
         there.forEach(member -> member.separateFrom(here));
     }
 
-    /// Undoes [#separate].
+    /// Undoes [#partition].
     public void reconnect() {
         members.forEach(member -> member.separateFrom(List.of()));
     }
 
     /// Ends a lease now, as if nobody had renewed it for too long.
     public void expire(long lease) {
-        try (var direct = BalsaClient.of(ClientOptions.of(direct()).within(PATIENCE))) {
+        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(PATIENCE))) {
             direct.leases().revoke(lease);
         }
     }
@@ -152,7 +152,7 @@ public final class BalsaCluster
             member.heal();
             member.start();
         }
-        try (var direct = BalsaClient.of(ClientOptions.of(direct()).within(PATIENCE))) {
+        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(PATIENCE))) {
             direct.keys().delete(KeyRange.ALL);
         }
     }

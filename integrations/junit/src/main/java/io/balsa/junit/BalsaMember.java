@@ -135,7 +135,7 @@ public final class BalsaMember {
     }
 
     /// Cuts its clients off: their connections break, and new ones, too, until [#heal].
-    public void cutOff() {
+    public void disconnectClients() {
         clients.cut();
     }
 
@@ -158,7 +158,7 @@ public final class BalsaMember {
         return isPaused;
     }
 
-    /// Undoes [#cutOff], [#freeze] and [#pause].
+    /// Undoes [#disconnectClients], [#freeze] and [#pause].
     public void heal() {
         isPaused = false;
         applySeparation();

@@ -34,7 +34,7 @@ class BalsaClusterTest {
     void electAnotherLeaderWhenTheirsIsSeparated() {
         var leader = balsa.leader();
 
-        balsa.separate(leader);
+        balsa.partition(leader);
         Polling.until("it no longer leads", () -> !leader.isLeading());
         assertThat(balsa.leader()).isNotEqualTo(leader);
         balsa.client().keys().put("a", "1");
@@ -67,7 +67,7 @@ class BalsaClusterTest {
         var keys = balsa.client().keys();
         assertThat(keys.text("a")).isEmpty();
         keys.put("a", "1");
-        balsa.members().get(0).cutOff();
+        balsa.members().get(0).disconnectClients();
         balsa.members().get(1).freeze();
 
         assertThat(keys.text("a")).contains("1");

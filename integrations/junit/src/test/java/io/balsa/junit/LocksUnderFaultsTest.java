@@ -89,9 +89,9 @@ class LocksUnderFaultsTest {
         var victim = random.nextBoolean() ? balsa.leader() : balsa.members().get(random.nextInt(3));
         switch (random.nextInt(5)) {
             case 0 -> victim.stop();
-            case 1 -> victim.cutOff();
+            case 1 -> victim.disconnectClients();
             case 2 -> victim.freeze();
-            case 3 -> balsa.separate(victim);
+            case 3 -> balsa.partition(victim);
             default -> victim.pause();
         }
         return "a fault of " + victim;
@@ -106,7 +106,7 @@ class LocksUnderFaultsTest {
     }
 
     private void work(int id) {
-        var options = ClientOptions.of(balsa.endpoints()).within(Duration.ofSeconds(20));
+        var options = ClientOptions.of(balsa.endpoints()).withTimeout(Duration.ofSeconds(20));
         try (var client = BalsaClient.of(options)) {
             var lock = client.recipes().withTtl(TTL).lock("a");
             while (!isOver) {

@@ -25,7 +25,7 @@ final class BalsaHealthIndicator extends AbstractHealthIndicator {
 
     @Override
     protected void doHealthCheck(Health.Builder health) {
-        var answer = client.keys().within(PATIENCE).range(KeyRange.of(KEY));
+        var answer = client.keys().withTimeout(PATIENCE).range(KeyRange.of(KEY));
         health.up().withDetail("revision", answer.origin().revision());
     }
 }

@@ -60,7 +60,7 @@ public record BalsaProperties(
 
     /// For a client without TLS.
     ClientOptions clientOptions() {
-        var options = ClientOptions.of(endpoints.toArray(String[]::new)).within(timeout);
+        var options = ClientOptions.of(endpoints.toArray(String[]::new)).withTimeout(timeout);
         return user == null ? options : options.withLogin(new ClientOptions.Login(user, password));
     }
 

@@ -28,7 +28,7 @@ final class ClusterNodes implements AutoCloseable {
 
     private Set<String> ids(CachedPrefix.State state) {
         var ids = new TreeSet<String>();
-        state.pairs().values().forEach(pair -> ids.add(pair.name().substring(prefixLength)));
+        state.keyValues().values().forEach(pair -> ids.add(pair.name().substring(prefixLength)));
         return ids;
     }
 

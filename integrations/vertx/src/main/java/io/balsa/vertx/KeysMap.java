@@ -84,7 +84,9 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
                 .thenApply(done -> {
                     var page = (KvResponse.Page) done.results().get(0);
                     var before =
-                            page.pairs().isEmpty() ? null : KeysMap.<V>value(page.pairs().get(0));
+                            page.keyValues().isEmpty()
+                                    ? null
+                                    : KeysMap.<V>value(page.keyValues().get(0));
                     return new Change<>(done.succeeded(), before);
                 });
     }
@@ -125,7 +127,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
         return keys.range(all())
                 .thenApply(page -> {
                     var entries = new HashMap<K, V>();
-                    for (var pair : page.pairs()) {
+                    for (var pair : page.keyValues()) {
                         entries.put(
                                 ValueFormat.decode(pair.key().substring(prefix.size())),
                                 value(pair));

@@ -47,7 +47,7 @@ final class NodeKeys {
 
     private CompletableFuture<KeptLease> keep() {
         return client.asyncLeases()
-                .keep(
+                .keepAlive(
                         ttl,
                         state -> {
                             if (state == LeaseState.LOST) {

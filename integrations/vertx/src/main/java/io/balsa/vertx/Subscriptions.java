@@ -79,7 +79,7 @@ final class Subscriptions implements AutoCloseable {
     private List<RegistrationInfo> known(String address) {
         var found = new ArrayList<>(local.getOrDefault(address, List.of()));
         var prefix = ByteString.copyFromUtf8(names.subscriptions(address));
-        for (var pair : all.state().pairs().tailMap(prefix).values()) {
+        for (var pair : all.state().keyValues().tailMap(prefix).values()) {
             if (!pair.key().startsWith(prefix)) {
                 break;
             }
@@ -90,18 +90,18 @@ final class Subscriptions implements AutoCloseable {
 
     private synchronized void compare(CachedPrefix.State now) {
         var changed = new TreeSet<String>();
-        now.pairs()
+        now.keyValues()
                 .forEach((key, pair) -> {
                     if (!known.containsKey(key)) {
                         changed.add(names.address(pair.name()));
                     }
                 });
         known.forEach((key, pair) -> {
-            if (!now.pairs().containsKey(key)) {
+            if (!now.keyValues().containsKey(key)) {
                 changed.add(names.address(pair.name()));
             }
         });
-        known = now.pairs();
+        known = now.keyValues();
         changed.forEach(this::tell);
     }
 

@@ -43,9 +43,10 @@ class VertxClusterTest {
             var subscriptions = KeyRange.startingWith(CLUSTER + "subscriptions/orders/");
             Polling.until("it listens", () -> keys.range(subscriptions).count() == 1);
 
-            var lease = keys.range(subscriptions).pairs().get(0).lease();
+            var lease = keys.range(subscriptions).keyValues().get(0).lease();
             member.client().leases().revoke(lease);
-            assertThat(keys.range(subscriptions).pairs()).noneMatch(pair -> pair.lease() == lease);
+            assertThat(keys.range(subscriptions).keyValues())
+                    .noneMatch(pair -> pair.lease() == lease);
 
             Polling.until("it is back", () -> keys.range(subscriptions).count() == 1);
             here.eventBus().send("orders", "Ada");

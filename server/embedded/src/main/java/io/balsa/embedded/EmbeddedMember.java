@@ -61,7 +61,7 @@ public final class EmbeddedMember implements AutoCloseable {
     /// @throws StartException when it cannot start, for example because another member uses the
     ///   folder
     public static EmbeddedMember start(Path folder) throws StartException {
-        return start(MemberOptions.alone(folder));
+        return start(MemberOptions.standalone(folder));
     }
 
     /// Starts a member. Calls of its client wait until the group has a leader.

@@ -24,7 +24,7 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     /// A member that is alone in its group and opens no port.
     ///
     /// @param folder for its data; created if it does not exist
-    public static MemberOptions alone(Path folder) {
+    public static MemberOptions standalone(Path folder) {
         return new MemberOptions(usual(folder), OpenPorts.NONE).with("node.listen_addr", ANY_PORT);
     }
 
@@ -36,7 +36,7 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     /// @param members the first members of the group: their ids, and the addresses where they
     ///   listen for each other, such as `10.0.0.1:2380`. The same on all of them
     /// @throws IllegalArgumentException if it is none of them
-    public static MemberOptions ofGroup(Path folder, long id, Map<Long, String> members) {
+    public static MemberOptions ofCluster(Path folder, long id, Map<Long, String> members) {
         var others = new TreeMap<>(members);
         var listen = others.remove(id);
         if (listen == null) {

@@ -29,7 +29,7 @@ record ClusterStatus(List<Report> reports) {
 
     /// Never fails: a member without an answer in time is reported as silent.
     static CompletableFuture<ClusterStatus> of(CommandLineClient group, Duration time) {
-        var admin = group.admin().within(time);
+        var admin = group.admin().withTimeout(time);
         var asked =
                 group.endpoints().stream()
                         .map(endpoint -> report(endpoint, admin.status(endpoint)))

@@ -59,7 +59,7 @@ public final class GetCommand implements Callable<Integer> {
         var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
         var query =
                 RangeQuery.of(isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes))
-                        .limited(limit.limit())
+                        .limit(limit.limit())
                         .at(revision.revision())
                         .with(consistency.consistency());
         var command = spec.commandLine();
@@ -76,7 +76,7 @@ public final class GetCommand implements Callable<Integer> {
     private void print(KvResponse.Page page, CommandLine command) {
         var output = options.output(OutputFormat.SIMPLE);
         if (isRaw) {
-            page.pairs().forEach(pair -> write(pair.value()));
+            page.keyValues().forEach(pair -> write(pair.value()));
             return;
         }
         command.getOut().print(PairFormatter.text(page, output, isPrefix ? Part.PAIR : Part.VALUE));

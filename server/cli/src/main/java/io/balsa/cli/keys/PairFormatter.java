@@ -38,10 +38,10 @@ final class PairFormatter {
             return;
         }
         if (page.more()) {
-            err.printf("and %,d more: raise --limit%n", page.count() - page.pairs().size());
+            err.printf("and %,d more: raise --limit%n", page.count() - page.keyValues().size());
         }
         if (output == OutputFormat.SIMPLE
-                && !page.pairs().stream().allMatch(pair -> pair.value().isValidUtf8())) {
+                && !page.keyValues().stream().allMatch(pair -> pair.value().isValidUtf8())) {
             err.println("a value is not text: --raw writes its bytes, -o json has them in Base64");
         }
         err.flush();
@@ -55,7 +55,7 @@ final class PairFormatter {
 
     private static String simple(KvResponse.Page page, Part part) {
         var text = new StringBuilder();
-        for (var pair : page.pairs()) {
+        for (var pair : page.keyValues()) {
             text.append(
                             switch (part) {
                                 case KEY -> PrintableBytes.text(pair.key());
@@ -77,7 +77,7 @@ final class PairFormatter {
 
     private static String table(KvResponse.Page page, Part part) {
         var table = new Table("key", "value", "version", "created", "modified");
-        for (var pair : page.pairs()) {
+        for (var pair : page.keyValues()) {
             table.row(
                     PrintableBytes.text(pair.key()),
                     part == Part.KEY ? "-" : PrintableBytes.text(pair.value()),
@@ -93,8 +93,8 @@ final class PairFormatter {
         json.put("revision", page.origin().revision());
         json.put("count", page.count());
         json.put("more", page.more());
-        var pairs = json.putArray("pairs");
-        page.pairs().forEach(pair -> put(pairs.addObject(), pair, part));
+        var keyValues = json.putArray("pairs");
+        page.keyValues().forEach(pair -> put(keyValues.addObject(), pair, part));
         return Json.text(json) + "\n";
     }
 

@@ -60,7 +60,7 @@ public final class RangeCommand implements Callable<Integer> {
     public Integer call() {
         var query =
                 RangeQuery.of(keys())
-                        .limited(limit.limit())
+                        .limit(limit.limit())
                         .at(revision.revision())
                         .with(content())
                         .with(consistency.consistency());
@@ -106,7 +106,7 @@ public final class RangeCommand implements Callable<Integer> {
         if (isCountOnly) {
             return Content.COUNT;
         }
-        return isKeysOnly ? Content.KEYS : Content.PAIRS;
+        return isKeysOnly ? Content.KEYS : Content.KEY_VALUES;
     }
 
     private String text(KvResponse.Page page) {

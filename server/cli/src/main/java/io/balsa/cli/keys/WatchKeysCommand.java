@@ -84,7 +84,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
         try (var group = options.openClient(command.getErr())) {
             if (isCurrentWanted) {
                 var now = group.keys("reading", all -> all.range(RangeQuery.of(keys)));
-                if (!show(now.pairs().stream().map(WatchKeysCommand::put).toList(), command)) {
+                if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList(), command)) {
                     return ExitCode.OK;
                 }
                 query = query.from(now.origin().revision() + 1);
@@ -114,7 +114,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
 
     private String line(Change change) {
         var isPut = !change.isDeletion();
-        var pair = change.now();
+        var pair = change.current();
         var simple =
                 isPut
                         ? "put\t%s\t%s".formatted(text(pair.key()), text(pair.value()))
@@ -127,7 +127,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
     }
 
     private static String json(Change change, boolean isPut) {
-        var pair = change.now();
+        var pair = change.current();
         var json = Json.object().put("revision", pair.modRevision());
         json.put("type", isPut ? "put" : "delete");
         if (isPut) {

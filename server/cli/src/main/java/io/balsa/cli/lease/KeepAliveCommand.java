@@ -62,7 +62,7 @@ final class KeepAliveCommand implements Callable<Integer> {
         }
         var line = spec.commandLine();
         try (var group = options.openClient(line.getErr())) {
-            var lease = group.leases("renewing", leases -> leases.keep(id, this::show));
+            var lease = group.leases("renewing", leases -> leases.keepAlive(id, this::show));
             var ttl =
                     group.leases("reading", leases -> leases.status(id, false))
                             .map(LeaseStatus::ttl)

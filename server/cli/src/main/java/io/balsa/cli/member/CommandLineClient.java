@@ -211,7 +211,7 @@ public final class CommandLineClient implements AutoCloseable {
 
     private CompletableFuture<Optional<MemberStatus>> knowsALeader(Endpoint endpoint) {
         return client.asyncAdmin()
-                .within(LOOK)
+                .withTimeout(LOOK)
                 .status(endpoint)
                 .thenApply(Optional::of)
                 .exceptionally(_ -> Optional.empty());

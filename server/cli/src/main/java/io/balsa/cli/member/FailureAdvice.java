@@ -93,7 +93,7 @@ public final class FailureAdvice {
         if (failure.reason() == FailureReason.UNREACHABLE) {
             return ExitCode.UNREACHABLE;
         }
-        return failure.reason().isPassing() && failure.reason() != FailureReason.NOT_A_MEMBER
+        return failure.reason().isTransient() && failure.reason() != FailureReason.NOT_A_MEMBER
                 ? ExitCode.NOT_NOW
                 : ExitCode.FAILED;
     }
@@ -131,7 +131,7 @@ public final class FailureAdvice {
             case COMPACTED -> "'balsa get' shows what is there now.";
             case UNSUPPORTED, INTERNAL ->
                     "Is that a Balsa member's port for clients? Its log says more.";
-            case INVALID, TOO_LARGE, CHANGE_REFUSED, CLOSED -> "";
+            case INVALID, TOO_LARGE, CHANGE_REJECTED, CLOSED -> "";
         };
     }
 }

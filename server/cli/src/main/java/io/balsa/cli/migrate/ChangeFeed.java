@@ -60,7 +60,7 @@ final class ChangeFeed {
 
     private void take(Stream from, Message message) {
         if (message.failure != null) {
-            if (!EtcdConnection.isPassing(message.failure)) {
+            if (!EtcdConnection.isTransient(message.failure)) {
                 throw source.explain(message.failure);
             }
             stream = null;

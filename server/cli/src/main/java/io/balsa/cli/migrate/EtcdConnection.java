@@ -96,7 +96,7 @@ final class EtcdConnection implements AutoCloseable {
             try {
                 return attempt.get();
             } catch (StatusRuntimeException failure) {
-                if (!isPassing(failure) || System.nanoTime() - end > 0) {
+                if (!isTransient(failure) || System.nanoTime() - end > 0) {
                     throw explain(failure);
                 }
                 leave();
@@ -144,7 +144,7 @@ final class EtcdConnection implements AutoCloseable {
         turn++;
     }
 
-    static boolean isPassing(Throwable failure) {
+    static boolean isTransient(Throwable failure) {
         return PASSING.contains(Status.fromThrowable(failure).getCode());
     }
 

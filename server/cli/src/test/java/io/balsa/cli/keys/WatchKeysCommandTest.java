@@ -148,7 +148,7 @@ class WatchKeysCommandTest {
     private static BalsaClient patient(String... endpoints) {
         return BalsaClient.of(
                 ClientOptions.of(endpoints)
-                        .within(Duration.ofMinutes(1))
-                        .withAttempt(Duration.ofSeconds(20)));
+                        .withTimeout(Duration.ofMinutes(1))
+                        .withAttemptTimeout(Duration.ofSeconds(20)));
     }
 }

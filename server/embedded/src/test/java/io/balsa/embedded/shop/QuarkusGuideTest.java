@@ -72,7 +72,7 @@ class QuarkusGuideTest {
 
     @Test
     void aProgramHasAClient(@TempDir Path folder) throws Exception {
-        var options = MemberOptions.alone(folder).withClientPort("127.0.0.1:0");
+        var options = MemberOptions.standalone(folder).withClientPort("127.0.0.1:0");
         try (var member = EmbeddedMember.start(options)) {
             var members = Map.of("balsa.members", member.endpoint().orElseThrow());
             BalsaClient client;

@@ -78,7 +78,7 @@ final class ChaosCluster implements AutoCloseable {
 
     private static BalsaClient client(Stream<MemberSlot> slots) {
         var endpoints = slots.map(MemberSlot::endpoint).toArray(String[]::new);
-        return BalsaClient.of(ClientOptions.of(endpoints).withAttempt(ATTEMPT));
+        return BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT));
     }
 
     SortedSet<Integer> members() {
@@ -92,7 +92,7 @@ final class ChaosCluster implements AutoCloseable {
 
     /// An admin client whose calls succeed or fail within some seconds.
     Admin admin() {
-        return everywhere().admin().within(CHANGE_PATIENCE);
+        return everywhere().admin().withTimeout(CHANGE_PATIENCE);
     }
 
     /// A client of one member only.
@@ -116,7 +116,7 @@ final class ChaosCluster implements AutoCloseable {
     Optional<MemberStatus> status(int member) {
         try {
             var endpoint = Endpoint.parse(slot(member).endpoint());
-            return Optional.of(only(member).admin().within(STATUS_PATIENCE).status(endpoint));
+            return Optional.of(only(member).admin().withTimeout(STATUS_PATIENCE).status(endpoint));
         } catch (CallFailure _) {
             return Optional.empty();
         }

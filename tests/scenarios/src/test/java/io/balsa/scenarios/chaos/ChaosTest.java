@@ -134,7 +134,7 @@ class ChaosTest {
     private static Set<String> receipts(ChaosCluster cluster, int member) {
         var range = KeyRange.startingWith(ByteString.copyFromUtf8(ClientWorkload.RECEIPTS));
         var found = new TreeSet<String>();
-        for (var pair : cluster.only(member).keys().range(RangeQuery.of(range)).pairs()) {
+        for (var pair : cluster.only(member).keys().range(RangeQuery.of(range)).keyValues()) {
             var key = pair.key().toStringUtf8();
             assertThat(pair.value().toStringUtf8()).isEqualTo("text of " + key);
             found.add(key);

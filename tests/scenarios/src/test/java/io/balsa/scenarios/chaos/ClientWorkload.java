@@ -146,7 +146,7 @@ final class ClientWorkload implements AutoCloseable {
                         STORE_FULL,
                         TIMED_OUT,
                         STOPPED,
-                        CHANGE_REFUSED,
+                        CHANGE_REJECTED,
                         ALREADY_INITIALIZED,
                         CLOSED -> {}
             }
@@ -182,7 +182,7 @@ final class ClientWorkload implements AutoCloseable {
             var register = random.nextInt(REGISTERS);
             var action =
                     RegisterActionGenerator.draw(random, "%d-%d".formatted(number, count), seen);
-            var keys = someone().keys().within(Duration.ofSeconds(random.nextInt(1, 6)));
+            var keys = someone().keys().withTimeout(Duration.ofSeconds(random.nextInt(1, 6)));
             var consistency =
                     random.nextBoolean() ? Consistency.LINEARIZABLE : Consistency.FOLLOWER;
             var answer =

@@ -62,7 +62,7 @@ final class LeaseHolders implements AutoCloseable {
     /// @param vanishes whether the client leaves its lease to the group in the end, as if it had
     ///   died
     private void hold(String key, boolean vanishes) throws InterruptedException {
-        try (var lease = client.leases().keep(TTL)) {
+        try (var lease = client.leases().keepAlive(TTL)) {
             client.keys().put(key, "", lease.id());
             held.incrementAndGet();
             for (var look = 0; look < LOOKS && !isOver && isThere(key, lease); look++) {
@@ -107,7 +107,7 @@ final class LeaseHolders implements AutoCloseable {
         var keys = KeyRange.startingWith(ByteString.copyFromUtf8(PREFIX));
         try {
             return client.leases().list().isEmpty()
-                    && client.keys().range(RangeQuery.of(keys)).pairs().isEmpty();
+                    && client.keys().range(RangeQuery.of(keys)).keyValues().isEmpty();
         } catch (CallFailure _) {
             return false;
         }

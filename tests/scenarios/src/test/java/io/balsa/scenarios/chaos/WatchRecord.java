@@ -44,7 +44,7 @@ final class WatchRecord {
         var last = responses.getLast();
         return last.changes().isEmpty()
                 ? last.revision()
-                : last.changes().getLast().now().modRevision();
+                : last.changes().getLast().current().modRevision();
     }
 
     synchronized long startRevision() {
@@ -66,9 +66,9 @@ final class WatchRecord {
         var last = revision();
         var expected =
                 all.stream()
-                        .filter(event -> isWanted(event.now().key()))
-                        .filter(event -> event.now().modRevision() >= first)
-                        .filter(event -> event.now().modRevision() <= last)
+                        .filter(event -> isWanted(event.current().key()))
+                        .filter(event -> event.current().modRevision() >= first)
+                        .filter(event -> event.current().modRevision() <= last)
                         .toList();
         difference(events(), expected).ifPresent(wrong::add);
         wrong.replaceAll(what -> name + ": " + what);
@@ -91,7 +91,7 @@ final class WatchRecord {
             var seen = new HashSet<String>();
             var latest = shown;
             for (var event : response.changes()) {
-                var pair = event.now();
+                var pair = event.current();
                 var revision = pair.modRevision();
                 if (revision <= shown) {
                     wrong.add("revision %d comes after %d".formatted(revision, shown));
@@ -114,10 +114,11 @@ final class WatchRecord {
         var wrong = new ArrayList<String>();
         Map<ByteString, Change> latest = new HashMap<>();
         for (var event : events()) {
-            var pair = event.now();
+            var pair = event.current();
             var before = latest.put(pair.key(), event);
             if (before != null && !before.isDeletion()) {
-                if (event.previous().isPresent() && !event.previous().get().equals(before.now())) {
+                if (event.previous().isPresent()
+                        && !event.previous().get().equals(before.current())) {
                     wrong.add("before %s there was %s".formatted(event, before));
                 }
             } else if (before != null && event.previous().isPresent()) {
@@ -151,7 +152,7 @@ final class WatchRecord {
     /// What was there before the compacted revision is no longer known to those who see it late.
     private static boolean isSame(Change one, Change other) {
         var isOneLate = one.previous().isEmpty() || other.previous().isEmpty();
-        return isOneLate ? one.now().equals(other.now()) : one.equals(other);
+        return isOneLate ? one.current().equals(other.current()) : one.equals(other);
     }
 
     private static String at(List<Change> events, int index) {

@@ -104,6 +104,6 @@ class WatchRecordTest {
     }
 
     private static Change after(Change change, Change before) {
-        return new Change(change.now(), Optional.of(before.now()));
+        return new Change(change.current(), Optional.of(before.current()));
     }
 }

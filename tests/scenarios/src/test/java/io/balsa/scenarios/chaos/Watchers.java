@@ -89,7 +89,7 @@ final class Watchers implements AutoCloseable {
         var all = new TreeMap<Long, List<Change>>();
         for (var record : records) {
             record.events().stream()
-                    .collect(Collectors.groupingBy(event -> event.now().modRevision()))
+                    .collect(Collectors.groupingBy(event -> event.current().modRevision()))
                     .forEach((revision, events) -> all.merge(revision, events, Watchers::longer));
         }
         return all.values().stream().flatMap(List::stream).toList();
