@@ -4,10 +4,10 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.server.Server;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -18,6 +18,7 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.PeerPortOpener;
 import io.balsa.server.startup.RaftNodeStarter;
 import io.balsa.server.startup.StorageOpener;

@@ -13,6 +13,7 @@ import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.server.startup.StartException;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;

@@ -7,7 +7,9 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.ClusterId;
+import io.balsa.server.startup.StartException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

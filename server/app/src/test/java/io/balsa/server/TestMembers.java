@@ -6,6 +6,7 @@ import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.startup.StartException;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.ManagedChannel;

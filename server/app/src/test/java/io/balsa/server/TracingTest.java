@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
 
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;

@@ -3,12 +3,12 @@ package io.balsa.embedded;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ConnectionSecurity;
-import io.balsa.server.Address;
 import io.balsa.server.Server;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.startup.StartException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 

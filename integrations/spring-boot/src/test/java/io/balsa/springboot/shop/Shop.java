@@ -2,7 +2,7 @@ package io.balsa.springboot.shop;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.embedded.EmbeddedMember;
-import io.balsa.server.StartException;
+import io.balsa.server.startup.StartException;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;

@@ -1,7 +1,6 @@
 package io.balsa.server.config;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.Address;
 import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.ServerConfig.Cluster;
 import io.balsa.server.config.ServerConfig.Format;
@@ -12,6 +11,7 @@ import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.console.ConsoleMode;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.balsa.server.config;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.service.store.CompactionPolicy.Retention;
+import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 
 /// Reads the section `history`.
 final class HistoryConfigReader {

@@ -1,10 +1,10 @@
 package io.balsa.server.config;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.Address;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.config.Settings.Bounds;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 

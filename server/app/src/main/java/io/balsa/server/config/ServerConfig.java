@@ -7,12 +7,12 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.transport.SharedSecret;
-import io.balsa.server.Address;
 import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.net.ClientPortLimits;
 import io.balsa.server.service.auth.TokenFile;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
-import io.balsa.server.service.store.CompactionPolicy.Retention;
+import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.watch.WatchLimits;
 import io.balsa.tls.TlsFiles;
 

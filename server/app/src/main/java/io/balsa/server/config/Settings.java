@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.balsa.server.console;
 
-import io.balsa.server.Sha256;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.codec.Sha256;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

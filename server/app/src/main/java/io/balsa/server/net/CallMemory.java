@@ -2,10 +2,11 @@ package io.balsa.server.net;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.server.net.CallClassifier.Classification;
 import io.balsa.server.net.limit.FixedBudget;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;

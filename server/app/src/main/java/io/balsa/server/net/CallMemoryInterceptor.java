@@ -2,6 +2,8 @@ package io.balsa.server.net;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;

@@ -1,10 +1,12 @@
 package io.balsa.server.net;
 
-import io.balsa.server.net.CallClassifier.Classification;
-import io.balsa.server.net.CallClassifier.Reserve;
 import io.balsa.server.net.limit.ConnectionLimit;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.ReadThrottle;
+import io.balsa.server.service.request.CallClassifier;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.balsa.server.service.request.Credentials;
 import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
 import io.grpc.Server;

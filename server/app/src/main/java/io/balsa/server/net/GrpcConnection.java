@@ -2,10 +2,10 @@ package io.balsa.server.net;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.server.net.CallClassifier.Classification;
-import io.balsa.server.net.CallClassifier.Reserve;
 import io.balsa.server.net.limit.FixedBudget;
 import io.balsa.server.net.limit.MemoryBudget;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.Attributes;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;

@@ -1,6 +1,7 @@
 package io.balsa.server.net;
 
 import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;

@@ -4,13 +4,14 @@ import static java.lang.Math.max;
 import static java.lang.Math.min;
 
 import io.balsa.raft.http.RequestDecoder;
-import io.balsa.server.net.CallClassifier.Classification;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.Credentials;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

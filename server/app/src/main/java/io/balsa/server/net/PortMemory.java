@@ -1,10 +1,10 @@
 package io.balsa.server.net;
 
-import io.balsa.server.net.CallClassifier.Classification;
-import io.balsa.server.net.CallClassifier.Reserve;
 import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.SharedBudget;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.StartException;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;

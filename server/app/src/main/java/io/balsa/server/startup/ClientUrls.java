@@ -3,8 +3,8 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.transport.PeerAddress;
-import io.balsa.server.Address;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.PeerPortOpener.PeerPort;
 
 import java.util.Collection;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.server.Sha256;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.codec.Sha256;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

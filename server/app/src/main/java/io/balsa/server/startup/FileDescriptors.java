@@ -2,7 +2,6 @@ package io.balsa.server.startup;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 
 import org.slf4j.Logger;

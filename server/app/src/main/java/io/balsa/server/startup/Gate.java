@@ -1,7 +1,6 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.admission.Budgets;
 import io.balsa.server.service.auth.AdminPolicy;

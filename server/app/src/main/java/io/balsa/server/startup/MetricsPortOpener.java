@@ -1,7 +1,6 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.StartException;
 import io.balsa.server.api.admin.health.HealthRoutes;
 import io.balsa.server.api.admin.metrics.MetricsRoute;
 import io.balsa.server.api.binding.HttpApi;

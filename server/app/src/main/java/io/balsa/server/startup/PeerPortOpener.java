@@ -12,10 +12,8 @@ import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.tcp.TcpProtocol;
-import io.balsa.server.Address;
-import io.balsa.server.OpenPorts;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
 

@@ -4,9 +4,8 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.Address;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -12,7 +12,6 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.transport.socket.SocketTransport;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,7 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.server.Address;
-import io.balsa.server.StartException;
+import io.balsa.server.service.membership.Address;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

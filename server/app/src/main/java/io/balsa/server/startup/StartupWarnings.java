@@ -3,8 +3,8 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
-import io.balsa.server.Address;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -5,7 +5,6 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 
 import org.slf4j.Logger;

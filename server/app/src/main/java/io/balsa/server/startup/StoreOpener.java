@@ -5,7 +5,6 @@ import io.balsa.kv.store.rocksdb.RocksPairs;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.rocksdb.RocksLibrary;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.service.backup.snapshot.SortSpace;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Timing;
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

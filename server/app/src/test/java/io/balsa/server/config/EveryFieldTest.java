@@ -12,7 +12,6 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.SnapshotTransferLimits;
-import io.balsa.server.Address;
 import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Format;
@@ -25,6 +24,7 @@ import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.config.ServerConfig.Raft;
 import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.membership.Address;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,6 +6,7 @@ import static io.grpc.stub.ServerCalls.asyncUnaryCall;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.request.CallClassifier;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 

@@ -11,12 +11,13 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.google.common.util.concurrent.ListenableFuture;
 
-import io.balsa.server.net.CallClassifier.Classification;
-import io.balsa.server.net.CallClassifier.Reserve;
 import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.SharedBudget;
+import io.balsa.server.service.request.CallClassifier;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -2,7 +2,7 @@ package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 

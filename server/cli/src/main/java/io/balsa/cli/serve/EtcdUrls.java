@@ -1,7 +1,7 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -5,11 +5,11 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.StartException;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.StartException;
 
 import org.jspecify.annotations.Nullable;
 

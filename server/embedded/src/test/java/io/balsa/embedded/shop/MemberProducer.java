@@ -2,7 +2,7 @@ package io.balsa.embedded.shop;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.embedded.EmbeddedMember;
-import io.balsa.server.StartException;
+import io.balsa.server.startup.StartException;
 
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;

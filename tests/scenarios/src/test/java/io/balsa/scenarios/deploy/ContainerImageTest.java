@@ -2,7 +2,7 @@ package io.balsa.scenarios.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.service.store.GroupRequest;
-import io.balsa.server.service.store.GroupRequest.Conditional;
+import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.GroupRequest.Conditional;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.ChangeMembershipRequest;
 import io.balsa.wire.v1.MemberAddress;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.admin;
 
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

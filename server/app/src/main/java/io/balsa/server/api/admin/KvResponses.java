@@ -1,16 +1,12 @@
 package io.balsa.server.api.admin;
 
-import static io.balsa.server.api.etcd.ByteStrings.string;
+import static io.balsa.server.service.codec.ByteStrings.string;
 
 import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.DeleteResult;
 import io.balsa.kv.store.KvResult.PutResult;
 import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.server.service.store.StoreAnswer;
-import io.balsa.wire.v1.CompactResult;
-import io.balsa.wire.v1.CompareAndSetResult;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GetResult;
@@ -32,9 +28,6 @@ final class KvResponses {
             case PUT -> response.setPut(put((PutResult) result));
             case DELETE -> response.setDelete(delete((DeleteResult) result));
             case GET -> response.setGet(get((RangeResult) result));
-            case COMPARE_AND_SET -> response.setCompareAndSet(compareAndSet((TxnResult) result));
-            case RANGE -> response.setRange(range((RangeResult) result));
-            case COMPACT -> response.setCompact(CompactResult.getDefaultInstance());
             case OPEN_SESSION -> response.setOpenSession(OpenSessionResult.getDefaultInstance());
             case HISTORY -> response.setHistory(history((RangeResult) result));
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("it was refused before");
@@ -62,24 +55,6 @@ final class KvResponses {
         var answer = GetResult.newBuilder();
         result.pairs().stream().findFirst().ifPresent(found -> answer.setPair(pair(found)));
         return answer.build();
-    }
-
-    private static CompareAndSetResult compareAndSet(TxnResult result) {
-        var answer = CompareAndSetResult.newBuilder().setSucceeded(result.succeeded());
-        for (KvResult inner : result.results()) {
-            if (inner instanceof RangeResult found) {
-                found.pairs().stream().findFirst().ifPresent(it -> answer.setActual(pair(it)));
-            }
-        }
-        return answer.build();
-    }
-
-    private static io.balsa.wire.v1.RangeResult range(RangeResult result) {
-        return io.balsa.wire.v1.RangeResult.newBuilder()
-                .addAllPairs(pairs(result.pairs()))
-                .setMore(result.more())
-                .setCount(result.count())
-                .build();
     }
 
     private static HistoryResult history(RangeResult result) {

@@ -1,27 +1,17 @@
 package io.balsa.server.api.admin;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
-import io.balsa.raft.core.EntryId;
-import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.api.etcd.ByteStrings;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.RequestFailure;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
-
-import java.util.function.Function;
 
 /// The gRPC service for keys, with a single method for all operations.
 public record KvService(StoreRequests requests, V1Errors errors) {
@@ -45,12 +35,8 @@ public record KvService(StoreRequests requests, V1Errors errors) {
     }
 
     private Request<StoreAnswer> request(ExecuteRequest request) {
-        if (request.hasCompact()) {
-            refuseOnce(request, "a compaction");
-            return compact(KvRequests.revision(request.getCompact().getRevision()));
-        }
         if (request.hasHistory()) {
-            refuseOnce(request, "a read");
+            refuseOnce(request);
             var history = request.getHistory();
             return requests.history(
                     ByteStrings.bytes(history.getKey()),
@@ -59,34 +45,15 @@ public record KvService(StoreRequests requests, V1Errors errors) {
         }
         var operation = KvRequests.operation(request);
         if (operation instanceof RangeQuery) {
-            refuseOnce(request, "a read");
+            refuseOnce(request);
             return requests.read(operation, KvRequests.consistency(request));
         }
         return requests.write(operation, KvRequests.once(request));
     }
 
-    /// Unlike in etcd's API, it is no error if the revision is compacted already.
-    private Request<StoreAnswer> compact(long revision) {
-        var store = requests.store();
-        var compaction = requests.compact(revision, false);
-        Function<KvStore, StoreAnswer> unchanged =
-                replica ->
-                        new StoreAnswer(
-                                new EntryId(store.state().term(), 0),
-                                new KvResult.CompactResult(replica.revision()));
-        return compaction.doing(call ->
-                compaction
-                        .action()
-                        .execute(call)
-                        .exceptionallyCompose(failure ->
-                                RequestFailure.problem(failure) == Problem.COMPACTED
-                                        ? store.ask(unchanged, Consistency.LOCAL)
-                                        : failedFuture(failure)));
-    }
-
-    private static void refuseOnce(ExecuteRequest request, String what) {
+    private static void refuseOnce(ExecuteRequest request) {
         if (request.hasOnce()) {
-            throw new IllegalArgumentException(what + " has no place in a session: leave once out");
+            throw new IllegalArgumentException("a read has no place in a session: leave once out");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.server.api.admin;
 
 import io.balsa.kv.store.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.api.etcd.ByteStrings;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -13,11 +13,6 @@ import io.balsa.wire.v1.Lease;
 import io.balsa.wire.v1.LeaseServiceGrpc;
 import io.balsa.wire.v1.LeaseStatusRequest;
 import io.balsa.wire.v1.LeaseStatusResponse;
-import io.balsa.wire.v1.ListLeasesResponse;
-import io.balsa.wire.v1.RenewLeasesRequest;
-import io.balsa.wire.v1.RenewLeasesResponse;
-import io.balsa.wire.v1.RevokeLeaseRequest;
-import io.balsa.wire.v1.RevokeLeaseResponse;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
 
@@ -27,19 +22,11 @@ import java.util.List;
 
 /// The gRPC service for leases. Its times are in milliseconds.
 public record LeaseService(Leases leases, V1Errors errors) {
-    /// The leases that one request can renew.
-    static final int RENEWED_LEASES_MAX = 5_000;
-
-    /// Requests of one stream that may wait for their renewals.
-    private static final int RENEWALS_MAX = 4;
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, LeaseServiceGrpc.getServiceDescriptor(), errors::of)
                 .unary(LeaseServiceGrpc.getGrantMethod(), this::grant)
-                .unary(LeaseServiceGrpc.getRevokeMethod(), this::revoke)
-                .eachRequest(LeaseServiceGrpc.getRenewMethod(), RENEWALS_MAX, this::renew)
-                .unary(LeaseServiceGrpc.getStatusMethod(), this::status)
-                .unary(LeaseServiceGrpc.getListMethod(), _ -> list());
+                .unary(LeaseServiceGrpc.getStatusMethod(), this::status);
     }
 
     private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws StatusException {
@@ -53,27 +40,6 @@ public record LeaseService(Leases leases, V1Errors errors) {
                         GrantLeaseResponse.newBuilder()
                                 .setId(id)
                                 .setTtlMillis(ttlMillis(answer).getFirst())
-                                .build());
-    }
-
-    private Request<RevokeLeaseResponse> revoke(RevokeLeaseRequest request) {
-        return leases.revoke(request.getId())
-                .map(answer ->
-                        RevokeLeaseResponse.newBuilder()
-                                .setRevision(answer.result().revision())
-                                .build());
-    }
-
-    private Request<RenewLeasesResponse> renew(RenewLeasesRequest request) throws StatusException {
-        if (request.getIdsCount() > RENEWED_LEASES_MAX) {
-            throw errors.invalid(
-                    "%d leases in a request: renew at most %d at a time"
-                            .formatted(request.getIdsCount(), RENEWED_LEASES_MAX));
-        }
-        return leases.renew(request.getIdsList())
-                .map(answer ->
-                        RenewLeasesResponse.newBuilder()
-                                .addAllTtlMillis(ttlMillis(answer))
                                 .build());
     }
 
@@ -95,12 +61,6 @@ public record LeaseService(Leases leases, V1Errors errors) {
                         .setRemainingMillis(status.remainingMillis());
         status.keys().forEach(key -> lease.addKeys(ByteStrings.string(key)));
         return LeaseStatusResponse.newBuilder().setLease(lease).build();
-    }
-
-    private Request<ListLeasesResponse> list() {
-        return leases.list()
-                .mapLarge(
-                        found -> ListLeasesResponse.newBuilder().addAllIds(found.value()).build());
     }
 
     private static List<Long> ttlMillis(StoreAnswer answer) {

@@ -2,7 +2,7 @@ package io.balsa.server.api.admin;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.MemberAddress;
 
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.balsa.server.api.admin;
 
 import io.balsa.raft.node.Subscription;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.store.GroupAdministration;
+import io.balsa.server.service.membership.GroupAdministration;
 import io.balsa.wire.v1.MemberStatus;
 import io.grpc.StatusException;
 

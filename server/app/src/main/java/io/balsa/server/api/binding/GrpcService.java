@@ -1,13 +1,13 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.Credentials;
 import io.balsa.server.net.EventLoops;
-import io.balsa.server.net.RequestMemory;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

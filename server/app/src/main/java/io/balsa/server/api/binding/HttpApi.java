@@ -1,6 +1,5 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.Credentials;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
@@ -12,9 +11,10 @@ import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

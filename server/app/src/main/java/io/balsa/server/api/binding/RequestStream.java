@@ -1,9 +1,9 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.RequestMemory;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.bytes;
+import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
@@ -33,8 +33,8 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.wire.etcd.AuthDisableResponse;
 import io.balsa.wire.etcd.AuthEnableResponse;
 import io.balsa.wire.etcd.AuthGrpc;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.bytes;
+import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import io.balsa.kv.store.Compare;
 import io.balsa.kv.store.Compare.Attribute;

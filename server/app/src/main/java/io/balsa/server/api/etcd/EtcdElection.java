@@ -1,9 +1,10 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.bytes;
+import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.lock.ClientElections.Leader;
 import io.balsa.server.service.lock.ElectionObservation;

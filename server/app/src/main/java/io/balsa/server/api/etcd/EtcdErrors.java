@@ -3,8 +3,8 @@ package io.balsa.server.api.etcd;
 import io.balsa.kv.store.Problem;
 import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.service.lock.LockFailure;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;

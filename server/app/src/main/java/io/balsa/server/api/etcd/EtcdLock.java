@@ -1,9 +1,10 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.bytes;
+import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;

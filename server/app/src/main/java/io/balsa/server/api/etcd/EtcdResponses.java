@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.string;
+import static io.balsa.server.service.codec.ByteStrings.string;
 
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult;

@@ -1,9 +1,9 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.raft.core.ChangeRejection;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
 

@@ -8,7 +8,7 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;

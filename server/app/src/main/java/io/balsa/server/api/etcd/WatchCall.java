@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.api.etcd.ByteStrings.bytes;
+import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
@@ -10,9 +10,9 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchClient;
 import io.balsa.server.service.watch.WatchHub;

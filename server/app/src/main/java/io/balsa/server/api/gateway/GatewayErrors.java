@@ -2,7 +2,7 @@ package io.balsa.server.api.gateway;
 
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 
 import java.nio.ByteBuffer;

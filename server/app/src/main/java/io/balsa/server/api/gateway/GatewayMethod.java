@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.request.Caller;
 import io.grpc.Metadata;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;

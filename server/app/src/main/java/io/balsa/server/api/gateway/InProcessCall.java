@@ -1,8 +1,8 @@
 package io.balsa.server.api.gateway;
 
-import io.balsa.server.net.RequestMemory;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;

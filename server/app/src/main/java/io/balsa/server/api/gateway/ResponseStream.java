@@ -9,9 +9,9 @@ import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
-import io.balsa.server.service.store.Caller;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;

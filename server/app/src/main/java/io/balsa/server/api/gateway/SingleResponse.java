@@ -1,7 +1,7 @@
 package io.balsa.server.api.gateway;
 
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.request.Caller;
 import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;

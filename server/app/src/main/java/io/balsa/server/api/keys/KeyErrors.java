@@ -2,8 +2,8 @@ package io.balsa.server.api.keys;
 
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.RequestFailure.Outcome;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.RequestFailure.Outcome;
 
 /// `{"error":"…"}` with a status for the kind of failure. If the request was accepted first, also
 /// says whether it may have been carried out.

@@ -12,8 +12,8 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.Requirement;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,8 +9,8 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.Requirement;
 
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.balsa.server.net.http;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.Address;
+import io.balsa.server.service.membership.Address;
 
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.service.admission;
 
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 

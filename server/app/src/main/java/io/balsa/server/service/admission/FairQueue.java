@@ -3,8 +3,8 @@ package io.balsa.server.service.admission;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

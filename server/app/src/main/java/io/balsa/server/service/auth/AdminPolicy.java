@@ -1,7 +1,7 @@
 package io.balsa.server.service.auth;
 
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 

@@ -136,8 +136,8 @@ public final class Passwords implements AutoCloseable {
                         text.encodeToString(hash));
     }
 
-    /// Is this the password? Fails with a [io.balsa.server.service.store.RequestFailure] if it was
-    /// not checked.
+    /// Is this the password? Fails with a [io.balsa.server.service.request.RequestFailure] if it
+    /// was not checked.
     ///
     /// @param hash empty if there is none: the result is false, and takes as long
     public CompletableFuture<Boolean> check(

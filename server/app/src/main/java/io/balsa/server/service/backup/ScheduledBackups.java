@@ -8,7 +8,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
-import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.balsa.server.service.health;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;

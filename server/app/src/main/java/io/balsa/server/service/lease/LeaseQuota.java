@@ -2,8 +2,8 @@ package io.balsa.server.service.lease;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.HashSet;
 import java.util.Map;

@@ -10,8 +10,8 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
 import io.balsa.server.service.store.StoreAnswer;
 
 import java.util.ArrayList;

@@ -19,12 +19,12 @@ import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.Caller;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
 import io.balsa.server.service.store.StoreAnswer;
 
 import org.jspecify.annotations.Nullable;

@@ -21,8 +21,8 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.server.service.watch.WatchHub;
 

@@ -2,8 +2,8 @@ package io.balsa.server.service.lock;
 
 import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KeyRange;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchClient;
 import io.balsa.server.service.watch.WatchHub;

@@ -20,9 +20,9 @@ import io.balsa.kv.store.RangeQuery.Span;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Call;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreAnswer;
 
 import org.jspecify.annotations.Nullable;

@@ -15,12 +15,12 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.FailureCauses;
-import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.server.service.watch.WatchHub;
 

@@ -4,17 +4,17 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Authorization;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.server.net.CallClassifier;
-import io.balsa.server.net.CallClassifier.Classification;
-import io.balsa.server.net.CallClassifier.Reserve;
-import io.balsa.server.net.Credentials;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Identity;
-import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.request.CallClassifier;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,13 +7,13 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.server.net.Credentials;
-import io.balsa.server.net.RequestMemory;
 import io.balsa.server.service.admission.Cancellation;
 import io.balsa.server.service.admission.Claimant;
 import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.auth.Identity;
-import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.RequestMemory;
 
 import org.jspecify.annotations.Nullable;
 

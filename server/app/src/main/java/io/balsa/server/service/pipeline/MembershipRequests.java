@@ -4,10 +4,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.GroupAdministration;
-import io.balsa.server.service.store.GroupRequest;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.membership.GroupAdministration;
+import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;

@@ -9,9 +9,9 @@ import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.Authorization;
 import io.balsa.server.service.admission.Budgets;
 import io.balsa.server.service.admission.FairQueue;
-import io.balsa.server.service.store.FailureCauses;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 

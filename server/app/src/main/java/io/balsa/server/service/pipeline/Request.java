@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.server.service.admission.Work;
-import io.balsa.server.service.store.RequestFailure;
-import io.balsa.server.service.store.Requirement;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.StoreAnswer;
 
 import org.jspecify.annotations.Nullable;

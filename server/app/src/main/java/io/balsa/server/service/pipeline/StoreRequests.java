@@ -15,11 +15,11 @@ import io.balsa.kv.store.command.RequestValidation;
 import io.balsa.kv.store.command.SizeViolation;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.RequestFailure;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
-import io.balsa.server.service.store.Requirement;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.server.service.store.WriteNumber;
 

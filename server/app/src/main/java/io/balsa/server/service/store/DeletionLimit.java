@@ -8,6 +8,8 @@ import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -9,6 +9,8 @@ import io.balsa.kv.store.Operation;
 import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.RangeQuery;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,8 @@ import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;

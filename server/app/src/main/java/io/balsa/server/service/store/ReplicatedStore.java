@@ -29,7 +29,14 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RequestOptions;
-import io.balsa.server.service.store.RetryingRequest.Kind;
+import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestDeadlines;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.Requirement;
+import io.balsa.server.service.request.RetryingRequest;
+import io.balsa.server.service.request.RetryingRequest.Kind;
 
 import org.jspecify.annotations.Nullable;
 

@@ -12,6 +12,7 @@ import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvResult.SettingResult;
 import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.raft.core.EntryId;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.List;
 

@@ -12,10 +12,10 @@ import com.auth0.jwt.JWT;
 import com.auth0.jwt.algorithms.Algorithm;
 
 import io.balsa.server.Server;
-import io.balsa.server.Sha256;
 import io.balsa.server.TestCertificates;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
+import io.balsa.server.service.codec.Sha256;
 import io.balsa.server.service.pipeline.Probe.Outcome;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;

@@ -7,7 +7,7 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
-import io.balsa.server.service.store.NotAMember;
+import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.List;

@@ -7,10 +7,10 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
+import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.GroupRequest.AddLearner;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.GroupRequest;
-import io.balsa.server.service.store.GroupRequest.AddLearner;
 
 import java.util.Map;
 import java.util.TreeMap;

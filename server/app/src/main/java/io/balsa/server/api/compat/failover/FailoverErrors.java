@@ -2,7 +2,7 @@ package io.balsa.server.api.compat.failover;
 
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.RequestFailure;
 
 /// `{"Err":"…"}`, or `{"Ok":…}` for success. The text says whether the request may have been
 /// carried out.

@@ -18,7 +18,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.Caller;
+import io.balsa.server.service.request.Caller;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreAnswer;
 

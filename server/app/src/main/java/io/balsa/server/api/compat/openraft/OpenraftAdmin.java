@@ -12,10 +12,10 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
+import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.GroupRequest.AddLearner;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.GroupRequest;
-import io.balsa.server.service.store.GroupRequest.AddLearner;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

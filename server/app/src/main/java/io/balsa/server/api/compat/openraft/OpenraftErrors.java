@@ -4,8 +4,8 @@ import io.balsa.raft.node.RaftState;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.store.FailureCategory;
-import io.balsa.server.service.store.RequestFailure;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.Locale;
 import java.util.function.Supplier;

@@ -12,8 +12,8 @@ import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.server.Sha256;
-import io.balsa.server.api.etcd.ByteStrings;
+import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.service.codec.Sha256;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -8,9 +8,9 @@ import com.google.protobuf.CodedOutputStream;
 import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.raft.core.EntryId;
-import io.balsa.server.Sha256;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.codec.Sha256;
 
 import java.io.Closeable;
 import java.io.IOException;

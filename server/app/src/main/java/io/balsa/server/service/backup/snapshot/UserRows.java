@@ -11,9 +11,9 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Role;
 import io.balsa.kv.store.auth.User;
-import io.balsa.server.api.etcd.ByteStrings;
 import io.balsa.server.api.etcd.EtcdResponses;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.wire.etcd.UserAddOptions;
 
 import java.io.IOException;

@@ -27,8 +27,8 @@ import io.balsa.kv.store.auth.Permission.Access;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.command.CommandFormat;
 import io.balsa.raft.core.EntryId;
-import io.balsa.server.Sha256;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.codec.Sha256;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.server.Sha256;
+import io.balsa.server.service.codec.Sha256;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.Role;
 import io.balsa.wire.etcd.User;

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.service.request;
 
 import io.balsa.server.net.http.HttpRequest;
 import io.grpc.Attributes;

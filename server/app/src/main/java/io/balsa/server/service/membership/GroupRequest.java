@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.membership;
 
 import static java.util.Collections.unmodifiableSortedMap;
 import static java.util.Collections.unmodifiableSortedSet;

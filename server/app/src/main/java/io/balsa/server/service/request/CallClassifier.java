@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.service.request;
 
 import java.net.InetSocketAddress;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RaftState.LogState;
-import io.balsa.server.service.store.RequestFailure.Outcome;
+import io.balsa.server.service.request.RequestFailure.Outcome;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

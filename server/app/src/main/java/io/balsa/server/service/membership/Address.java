@@ -1,4 +1,4 @@
-package io.balsa.server;
+package io.balsa.server.service.membership;
 
 import io.balsa.raft.transport.PeerAddress;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 

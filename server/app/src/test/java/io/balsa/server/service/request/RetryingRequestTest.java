@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,8 @@ import io.balsa.kv.store.Problem;
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;
-import io.balsa.server.service.store.RequestFailure.Outcome;
-import io.balsa.server.service.store.RetryingRequest.Kind;
+import io.balsa.server.service.request.RequestFailure.Outcome;
+import io.balsa.server.service.request.RetryingRequest.Kind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

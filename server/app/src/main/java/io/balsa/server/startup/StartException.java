@@ -1,4 +1,4 @@
-package io.balsa.server;
+package io.balsa.server.startup;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.core.Role;

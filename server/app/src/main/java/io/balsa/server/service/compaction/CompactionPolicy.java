@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.compaction;
 
 import io.balsa.kv.store.KvStore;
 

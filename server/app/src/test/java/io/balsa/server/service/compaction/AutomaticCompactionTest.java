@@ -1,12 +1,12 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.compaction;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.TestMembers;
-import io.balsa.server.service.store.CompactionPolicy.Extent;
-import io.balsa.server.service.store.CompactionPolicy.Retention;
+import io.balsa.server.service.compaction.CompactionPolicy.Extent;
+import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;

@@ -1,4 +1,4 @@
-package io.balsa.server;
+package io.balsa.server.service.codec;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,16 +1,18 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.membership;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange;
-import io.balsa.server.service.store.GroupRequest.AddLearner;
-import io.balsa.server.service.store.GroupRequest.AddNewMember;
-import io.balsa.server.service.store.GroupRequest.Immediate;
-import io.balsa.server.service.store.GroupRequest.Move;
-import io.balsa.server.service.store.GroupRequest.Promote;
-import io.balsa.server.service.store.GroupRequest.Remove;
-import io.balsa.server.service.store.GroupRequest.ReplaceVoters;
-import io.balsa.server.service.store.GroupRequest.Transfer;
+import io.balsa.server.service.membership.GroupRequest.AddLearner;
+import io.balsa.server.service.membership.GroupRequest.AddNewMember;
+import io.balsa.server.service.membership.GroupRequest.Immediate;
+import io.balsa.server.service.membership.GroupRequest.Move;
+import io.balsa.server.service.membership.GroupRequest.Promote;
+import io.balsa.server.service.membership.GroupRequest.Remove;
+import io.balsa.server.service.membership.GroupRequest.ReplaceVoters;
+import io.balsa.server.service.membership.GroupRequest.Transfer;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.balsa.server.api.etcd;
+package io.balsa.server.service.codec;
 
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;

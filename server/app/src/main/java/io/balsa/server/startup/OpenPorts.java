@@ -1,4 +1,6 @@
-package io.balsa.server;
+package io.balsa.server.startup;
+
+import io.balsa.server.Server;
 
 /// Which ports a member opens.
 public enum OpenPorts {

@@ -1,10 +1,11 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.membership;
 
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.RaftException;
-import io.balsa.server.Address;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

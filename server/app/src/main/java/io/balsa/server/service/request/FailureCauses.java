@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import java.util.concurrent.CompletionException;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.membership;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -14,9 +14,15 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
 import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.server.service.store.GroupRequest.AddLearner;
-import io.balsa.server.service.store.GroupRequest.Conditional;
-import io.balsa.server.service.store.GroupRequest.Transfer;
+import io.balsa.server.service.membership.GroupRequest.AddLearner;
+import io.balsa.server.service.membership.GroupRequest.Conditional;
+import io.balsa.server.service.membership.GroupRequest.Transfer;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestDeadlines;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.request.RetryingRequest;
 
 import org.jspecify.annotations.Nullable;
 

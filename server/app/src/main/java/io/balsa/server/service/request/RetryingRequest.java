@@ -1,8 +1,8 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.node.RaftException;
-import io.balsa.server.service.store.RequestFailure.Outcome;
+import io.balsa.server.service.request.RequestFailure.Outcome;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,13 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.compaction;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.Command;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.store.CompactionPolicy.Extent;
-import io.balsa.server.service.store.CompactionPolicy.Retention;
+import io.balsa.server.service.compaction.CompactionPolicy.Extent;
+import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.pipeline;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 

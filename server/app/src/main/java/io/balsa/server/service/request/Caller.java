@@ -1,6 +1,7 @@
-package io.balsa.server.service.store;
+package io.balsa.server.service.request;
 
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
