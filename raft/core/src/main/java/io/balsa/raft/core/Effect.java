@@ -97,11 +97,11 @@ public sealed interface Effect {
     record Forward(long proposal, MemberId leader, long term) implements Effect {}
 
     /// The commands of a proposal are not in the log and never will be.
-    record Refuse(long proposal, Refusal reason) implements Effect {}
+    record Reject(long proposal, Rejection reason) implements Effect {}
 
     /// A read may be answered when everything up to `index` is applied.
     record ReadAt(long read, long index) implements Effect {}
 
     /// A read cannot be made linearizable now. It may be repeated.
-    record RejectRead(long read, Refusal reason) implements Effect {}
+    record RejectRead(long read, Rejection reason) implements Effect {}
 }

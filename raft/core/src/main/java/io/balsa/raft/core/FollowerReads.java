@@ -102,7 +102,7 @@ final class FollowerReads {
         }
 
         private void refuse(long read) {
-            state.outbox().answer(new Effect.RejectRead(read, new Refusal.NotLeader(null)));
+            state.outbox().answer(new Effect.RejectRead(read, new Rejection.NotLeader(null)));
         }
     }
 }

@@ -60,7 +60,7 @@ final class LeaderReads {
         } else if (early.size() + waiting.size() < WAITING_MAX) {
             early.add(question);
         } else if (asker == null) { // A follower asks again.
-            refuse(read, new Refusal.TooManyReads(WAITING_MAX));
+            refuse(read, new Rejection.TooManyReads(WAITING_MAX));
         }
     }
 
@@ -129,11 +129,11 @@ final class LeaderReads {
 
     private void refuse(Question question) {
         if (question.asker() == null) {
-            refuse(question.read(), new Refusal.NotLeader(null));
+            refuse(question.read(), new Rejection.NotLeader(null));
         }
     }
 
-    private void refuse(long read, Refusal reason) {
+    private void refuse(long read, Rejection reason) {
         state.outbox().answer(new Effect.RejectRead(read, reason));
     }
 }

@@ -123,7 +123,7 @@ final class LeaderState implements RoleState {
     void propose(Event.Proposed proposed) {
         var reason = obstacle(proposed);
         if (reason != null) {
-            state.outbox().answer(new Effect.Refuse(proposed.proposal(), reason));
+            state.outbox().answer(new Effect.Reject(proposed.proposal(), reason));
             return;
         }
         var first = state.append(proposed.count(), proposed.bytes());
@@ -133,27 +133,27 @@ final class LeaderState implements RoleState {
 
     /// Why these proposals cannot be accepted; null if they can. Entries that a quorum has, but
     /// this leader's own disk does not, still count as uncommitted, because they are in memory.
-    private @Nullable Refusal obstacle(Event.Proposed proposed) {
+    private @Nullable Rejection obstacle(Event.Proposed proposed) {
         var limits = state.config().limits();
         var settled = Math.min(state.commit(), state.durability().index());
         var waiting = state.log().lastIndex() - settled;
         var bytes = uncommitted.bytes(settled);
         if (proposed.isForwarded() && proposed.term() != state.term()) {
-            return new Refusal.NotLeader(state.self());
+            return new Rejection.NotLeader(state.self());
         }
         var nextLeader = transfer.refusesProposalsFor();
         if (nextLeader != null) {
-            return new Refusal.Transferring(nextLeader);
+            return new Rejection.Transferring(nextLeader);
         }
         if (!state.canWrite()) {
             var isFull = state.disk() == DiskState.FULL;
-            return isFull ? new Refusal.DiskFull() : new Refusal.DiskStalled();
+            return isFull ? new Rejection.DiskFull() : new Rejection.DiskStalled();
         }
         if (waiting + proposed.count() > limits.uncommittedEntriesMax()) {
-            return new Refusal.TooManyUncommitted(limits.uncommittedEntriesMax());
+            return new Rejection.TooManyUncommitted(limits.uncommittedEntriesMax());
         }
         if (bytes > 0 && bytes + proposed.bytes() > limits.uncommittedBytesMax()) {
-            return new Refusal.TooManyUncommittedBytes(limits.uncommittedBytesMax());
+            return new Rejection.TooManyUncommittedBytes(limits.uncommittedBytesMax());
         }
         return null;
     }

@@ -155,8 +155,8 @@ public final class Raft {
                 state.outbox().answer(forward);
             }
             case FollowerState _, CandidateState _ -> {
-                var reason = new Refusal.NotLeader(state.leader());
-                state.outbox().answer(new Effect.Refuse(proposed.proposal(), reason));
+                var reason = new Rejection.NotLeader(state.leader());
+                state.outbox().answer(new Effect.Reject(proposed.proposal(), reason));
             }
         }
     }
@@ -168,7 +168,7 @@ public final class Raft {
             case FollowerState followerState when followerState.reads() != null ->
                     followerState.reads().add(request.read(), request.lease());
             case FollowerState _, CandidateState _ -> {
-                var refused = new Effect.RejectRead(request.read(), new Refusal.NotLeader(null));
+                var refused = new Effect.RejectRead(request.read(), new Rejection.NotLeader(null));
                 state.outbox().answer(refused);
             }
         }

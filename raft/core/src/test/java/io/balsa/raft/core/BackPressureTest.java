@@ -5,10 +5,10 @@ import static io.balsa.raft.core.LoneMember.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.Effect.Accept;
-import io.balsa.raft.core.Effect.Refuse;
-import io.balsa.raft.core.Refusal.TooManyReads;
-import io.balsa.raft.core.Refusal.TooManyUncommitted;
-import io.balsa.raft.core.Refusal.TooManyUncommittedBytes;
+import io.balsa.raft.core.Effect.Reject;
+import io.balsa.raft.core.Rejection.TooManyReads;
+import io.balsa.raft.core.Rejection.TooManyUncommitted;
+import io.balsa.raft.core.Rejection.TooManyUncommittedBytes;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class BackPressureTest {
 
         assertThat(accepted()).containsExactly(1L, 3L);
         assertThat(refused())
-                .containsExactly(new Refuse(2, new TooManyUncommittedBytes(BYTES_MAX)));
+                .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
     @Test
@@ -51,7 +51,7 @@ class BackPressureTest {
 
         assertThat(accepted()).containsExactly(1L, 2L);
         assertThat(refused())
-                .containsExactly(new Refuse(3, new TooManyUncommittedBytes(BYTES_MAX)));
+                .containsExactly(new Reject(3, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
     /// The leader keeps unwritten entries in memory, even if others have them.
@@ -68,7 +68,7 @@ class BackPressureTest {
 
         assertThat(accepted()).containsExactly(1L, 3L);
         assertThat(refused())
-                .containsExactly(new Refuse(2, new TooManyUncommittedBytes(BYTES_MAX)));
+                .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
     @Test
@@ -82,7 +82,7 @@ class BackPressureTest {
 
         assertThat(accepted()).containsExactly(1L, 3L);
         assertThat(refused())
-                .containsExactly(new Refuse(2, new TooManyUncommittedBytes(BYTES_MAX)));
+                .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
     /// Otherwise it could never be accepted.
@@ -95,7 +95,7 @@ class BackPressureTest {
 
         assertThat(accepted()).containsExactly(1L, 3L);
         assertThat(refused())
-                .containsExactly(new Refuse(2, new TooManyUncommittedBytes(BYTES_MAX)));
+                .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
     @Test
@@ -110,8 +110,8 @@ class BackPressureTest {
         assertThat(accepted()).containsExactly(1L, 3L, 5L);
         assertThat(refused())
                 .containsExactly(
-                        new Refuse(2, new TooManyUncommitted(ENTRIES_MAX)),
-                        new Refuse(4, new TooManyUncommitted(ENTRIES_MAX)));
+                        new Reject(2, new TooManyUncommitted(ENTRIES_MAX)),
+                        new Reject(4, new TooManyUncommitted(ENTRIES_MAX)));
     }
 
     @Test
@@ -171,7 +171,7 @@ class BackPressureTest {
         return leader.done(Accept.class).stream().map(Accept::proposal).toList();
     }
 
-    private Iterable<Refuse> refused() {
-        return leader.done(Refuse.class);
+    private Iterable<Reject> refused() {
+        return leader.done(Reject.class);
     }
 }

@@ -151,7 +151,7 @@ class CrashRecoveryTest {
         leader.hear(TWO, new Heartbeat(3, 0, 1));
 
         assertThat(leader.done(Effect.RejectRead.class))
-                .containsExactly(new Effect.RejectRead(5, new Refusal.NotLeader(null)));
+                .containsExactly(new Effect.RejectRead(5, new Rejection.NotLeader(null)));
     }
 
     @Test
@@ -162,7 +162,7 @@ class CrashRecoveryTest {
         leader.hear(TWO, new Heartbeat(3, 0, 1));
 
         assertThat(leader.done(Effect.RejectRead.class))
-                .containsExactly(new Effect.RejectRead(5, new Refusal.NotLeader(null)));
+                .containsExactly(new Effect.RejectRead(5, new Rejection.NotLeader(null)));
     }
 
     @Test

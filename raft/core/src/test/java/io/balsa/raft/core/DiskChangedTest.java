@@ -84,8 +84,8 @@ class DiskChangedTest {
 
             leader.propose(1);
 
-            assertThat(leader.done(Effect.Refuse.class).getFirst().reason())
-                    .isInstanceOf(Refusal.Transferring.class);
+            assertThat(leader.done(Effect.Reject.class).getFirst().reason())
+                    .isInstanceOf(Rejection.Transferring.class);
         }
 
         @Test
@@ -123,8 +123,8 @@ class DiskChangedTest {
             assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
             assertThat(isTold(leader, TWO)).isFalse();
             leader.propose(1);
-            assertThat(leader.done(Effect.Refuse.class))
-                    .containsExactly(new Effect.Refuse(7, new Refusal.DiskFull()));
+            assertThat(leader.done(Effect.Reject.class))
+                    .containsExactly(new Effect.Reject(7, new Rejection.DiskFull()));
         }
 
         /// The next leader would need the vote of this member, which could not be written.
@@ -167,8 +167,8 @@ class DiskChangedTest {
             leader.step(becomes(DiskState.STALLED));
             leader.propose(1);
 
-            assertThat(leader.done(Effect.Refuse.class))
-                    .containsExactly(new Effect.Refuse(7, new Refusal.DiskStalled()));
+            assertThat(leader.done(Effect.Reject.class))
+                    .containsExactly(new Effect.Reject(7, new Rejection.DiskStalled()));
         }
 
         @Test

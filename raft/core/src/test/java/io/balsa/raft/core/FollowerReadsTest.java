@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that each read that a follower passes on to its leader, member 2, gets one answer.
 class FollowerReadsTest {
-    private static final Refusal NO_LEADER = new Refusal.NotLeader(null);
+    private static final Rejection NO_LEADER = new Rejection.NotLeader(null);
 
     private final LoneMember follower = new LoneMember(new Ballot(2, null), 1);
 

@@ -14,8 +14,8 @@ class ForwardedProposalsTest {
         leader.step(new Event.Proposed(5, 1, 10, 2));
         leader.step(new Event.Proposed(6, 1, 10, 3));
 
-        assertThat(leader.done(Effect.Refuse.class))
-                .containsExactly(new Effect.Refuse(5, new Refusal.NotLeader(LoneMember.SELF)));
+        assertThat(leader.done(Effect.Reject.class))
+                .containsExactly(new Effect.Reject(5, new Rejection.NotLeader(LoneMember.SELF)));
         assertThat(leader.done(Effect.Accept.class))
                 .containsExactly(new Effect.Accept(6, new EntryId(3, 3)));
     }

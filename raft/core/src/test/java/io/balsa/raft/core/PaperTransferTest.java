@@ -50,8 +50,8 @@ class PaperTransferTest {
             transfer(leader, TWO);
             leader.propose(1);
 
-            assertThat(leader.done(Effect.Refuse.class))
-                    .containsExactly(new Effect.Refuse(7, new Refusal.Transferring(TWO)));
+            assertThat(leader.done(Effect.Reject.class))
+                    .containsExactly(new Effect.Reject(7, new Rejection.Transferring(TWO)));
         }
 
         @Test
@@ -133,8 +133,8 @@ class PaperTransferTest {
 
             leader.hear(TWO, new Appended(2, 3, leader.now()));
             leader.propose(1);
-            assertThat(leader.done(Effect.Refuse.class))
-                    .containsExactly(new Effect.Refuse(7, new Refusal.Transferring(TWO)));
+            assertThat(leader.done(Effect.Reject.class))
+                    .containsExactly(new Effect.Reject(7, new Rejection.Transferring(TWO)));
         }
 
         @Test

@@ -8,7 +8,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -109,7 +109,7 @@ public sealed interface PeerMessage {
     record ProposalAccepted(long proposal, EntryId first) implements PeerMessage {}
 
     /// "The commands of your proposal are not in my log and never will be."
-    record ProposalRefused(long proposal, Refusal reason) implements PeerMessage {}
+    record ProposalRefused(long proposal, Rejection reason) implements PeerMessage {}
 
     /// A change of the members or of the leader, which only the leader can make.
     sealed interface GroupChange {

@@ -2,35 +2,35 @@ package io.balsa.raft.node.apply;
 
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 
-/// What a caller is told of a [Refusal] or a [ChangeRejection].
+/// What a caller is told of a [Rejection] or a [ChangeRejection].
 public final class RefusalExceptions {
     private RefusalExceptions() {}
 
-    public static RaftException asException(Refusal refusal) {
+    public static RaftException asException(Rejection refusal) {
         return switch (refusal) {
-            case Refusal.NotLeader(var leader) ->
+            case Rejection.NotLeader(var leader) ->
                     new RaftException.NoLeader(
                             leader == null
                                     ? "no leader is known at the moment; try again soon"
                                     : "member " + leader + " leads now; try again");
-            case Refusal.TooManyUncommitted(var limit) ->
+            case Rejection.TooManyUncommitted(var limit) ->
                     overloaded("commands wait for a quorum", "uncommittedEntriesMax", limit);
-            case Refusal.TooManyUncommittedBytes(var limit) ->
+            case Rejection.TooManyUncommittedBytes(var limit) ->
                     overloaded("bytes of commands wait for a quorum", "uncommittedBytesMax", limit);
-            case Refusal.TooManyUnapplied(var limit) ->
+            case Rejection.TooManyUnapplied(var limit) ->
                     overloaded("bytes wait to be applied", "unappliedBytesMax", limit);
-            case Refusal.TooManyReads(var limit) ->
+            case Rejection.TooManyReads(var limit) ->
                     overloaded("reads wait for a quorum", "waitingReadsMax", limit);
-            case Refusal.Transferring(var to) ->
+            case Rejection.Transferring(var to) ->
                     new RaftException.NoLeader(
                             "leadership is being handed over to member " + to + "; try again soon");
-            case Refusal.DiskFull() ->
+            case Rejection.DiskFull() ->
                     new RaftException.DiskFull(
                             "the leader's disk is full; make room on it, then try again");
-            case Refusal.DiskStalled() ->
+            case Rejection.DiskStalled() ->
                     new RaftException.NoLeader(
                             "the leader's disk does not answer, and no other member can take over;"
                                     + " try again soon");

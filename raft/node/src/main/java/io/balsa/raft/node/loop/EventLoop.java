@@ -315,7 +315,7 @@ final class EventLoop<R> {
                                     id,
                                     Entry.Kind.MEMBERSHIP,
                                     MembershipFormat.encode(membership)));
-            case Effect.Refuse(var proposal, var reason) -> proposals.onRefuse(proposal, reason);
+            case Effect.Reject(var proposal, var reason) -> proposals.onRefuse(proposal, reason);
             case Effect.Forward(var proposal, var leader, var term) ->
                     proposals.onForward(proposal, leader, term, patienceEnd());
             case Effect.Persist persist -> log.persist(persist);

@@ -6,7 +6,7 @@ import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.PendingBytes;
 import io.balsa.raft.core.Raft;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
@@ -163,7 +163,7 @@ final class PendingProposals<R> {
     /// @param core processes events
     void onPassedOn(MemberId asker, PeerMessage.Proposal message, Consumer<Event> core) {
         if (!raft.membership().isMember(asker)) {
-            var refusal = new Refusal.NotLeader(null);
+            var refusal = new Rejection.NotLeader(null);
             link.send(asker, new PeerMessage.ProposalRefused(message.proposal(), refusal));
         } else if (isNew(asker, message.proposal())) {
             foreign.put(++lastProposal, new Foreign(asker, message.proposal(), message.commands()));
@@ -251,7 +251,7 @@ final class PendingProposals<R> {
         if (EventLoop.isRemoved(raft)) {
             onRemoved(proposed.proposal());
         } else if (unapplied.bytes(applier.appliedIndex()) > limit) {
-            onRefuse(proposed.proposal(), new Refusal.TooManyUnapplied(limit));
+            onRefuse(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
         } else {
             core.accept(proposed);
         }
@@ -264,7 +264,7 @@ final class PendingProposals<R> {
         if (mine != null) {
             fail(mine.callers(), RefusalExceptions.removed());
         } else {
-            onRefuse(proposal, new Refusal.NotLeader(null));
+            onRefuse(proposal, new Rejection.NotLeader(null));
         }
     }
 
@@ -300,7 +300,7 @@ final class PendingProposals<R> {
         return List.of(entries);
     }
 
-    void onRefuse(long proposal, Refusal reason) {
+    void onRefuse(long proposal, Rejection reason) {
         var mine = own.remove(proposal);
         if (mine != null) {
             fail(mine.callers(), RefusalExceptions.asException(reason));
@@ -344,7 +344,7 @@ final class PendingProposals<R> {
             return;
         }
         settle(mine.own());
-        var isOtherTerm = mine.own().term() != 0 && message.reason() instanceof Refusal.NotLeader;
+        var isOtherTerm = mine.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
         fail(
                 mine.own().callers(),
                 isOtherTerm
@@ -353,13 +353,13 @@ final class PendingProposals<R> {
     }
 
     /// Refuses commands that the leader would refuse anyway.
-    private @Nullable Refusal tooManyPassedOn(Own<R> mine) {
+    private @Nullable Rejection tooManyPassedOn(Own<R> mine) {
         if (entriesPassedOn + mine.callers().size() > setup.limits().uncommittedEntriesMax()) {
-            return new Refusal.TooManyUncommitted(setup.limits().uncommittedEntriesMax());
+            return new Rejection.TooManyUncommitted(setup.limits().uncommittedEntriesMax());
         }
         if (bytesPassedOn > 0
                 && bytesPassedOn + mine.bytes() > setup.limits().uncommittedBytesMax()) {
-            return new Refusal.TooManyUncommittedBytes(setup.limits().uncommittedBytesMax());
+            return new Rejection.TooManyUncommittedBytes(setup.limits().uncommittedBytesMax());
         }
         return null;
     }

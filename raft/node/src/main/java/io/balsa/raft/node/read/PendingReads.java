@@ -1,7 +1,7 @@
 package io.balsa.raft.node.read;
 
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.CallerReplies;
@@ -70,7 +70,7 @@ public final class PendingReads {
         }
     }
 
-    public void onRefuse(long read, Refusal reason) {
+    public void onRefuse(long read, Rejection reason) {
         fail(read, RefusalExceptions.asException(reason));
     }
 

@@ -9,7 +9,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
@@ -124,15 +124,16 @@ public final class ExampleMessages {
         return List.of(
                 new PeerMessage.Proposal(13, 6, List.of(bytes("a"), bytes(""), bytes("bc"))),
                 new PeerMessage.ProposalAccepted(13, new EntryId(6, 71)),
-                new PeerMessage.ProposalRefused(13, new Refusal.NotLeader(null)),
-                new PeerMessage.ProposalRefused(13, new Refusal.NotLeader(MemberId.of(2))),
-                new PeerMessage.ProposalRefused(13, new Refusal.TooManyUncommitted(65_536)),
-                new PeerMessage.ProposalRefused(13, new Refusal.TooManyUncommittedBytes(1L << 40)),
-                new PeerMessage.ProposalRefused(13, new Refusal.TooManyUnapplied(1 << 26)),
-                new PeerMessage.ProposalRefused(13, new Refusal.TooManyReads(1_024)),
-                new PeerMessage.ProposalRefused(13, new Refusal.Transferring(MemberId.of(3))),
-                new PeerMessage.ProposalRefused(14, new Refusal.DiskFull()),
-                new PeerMessage.ProposalRefused(14, new Refusal.DiskStalled()),
+                new PeerMessage.ProposalRefused(13, new Rejection.NotLeader(null)),
+                new PeerMessage.ProposalRefused(13, new Rejection.NotLeader(MemberId.of(2))),
+                new PeerMessage.ProposalRefused(13, new Rejection.TooManyUncommitted(65_536)),
+                new PeerMessage.ProposalRefused(
+                        13, new Rejection.TooManyUncommittedBytes(1L << 40)),
+                new PeerMessage.ProposalRefused(13, new Rejection.TooManyUnapplied(1 << 26)),
+                new PeerMessage.ProposalRefused(13, new Rejection.TooManyReads(1_024)),
+                new PeerMessage.ProposalRefused(13, new Rejection.Transferring(MemberId.of(3))),
+                new PeerMessage.ProposalRefused(14, new Rejection.DiskFull()),
+                new PeerMessage.ProposalRefused(14, new Rejection.DiskStalled()),
                 chunk(1_000, bytes("a piece of it")),
                 chunk(0, bytes("")),
                 deltas(),

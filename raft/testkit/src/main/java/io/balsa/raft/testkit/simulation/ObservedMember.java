@@ -55,7 +55,7 @@ record ObservedMember(
             case Effect.Blank _ -> coverage.count("elections won");
             case Effect.Forward _ -> coverage.count("proposals passed on to the leader");
             case Effect.ReadAt _ -> coverage.count("reads confirmed by a quorum");
-            case Effect.Refuse _ -> coverage.count("proposals refused");
+            case Effect.Reject _ -> coverage.count("proposals refused");
             case Effect.RejectRead _ -> coverage.count("reads refused");
             case Effect.Configure configured -> count(configured);
             case Effect.Accept _, Effect.Persist _, Effect.Send _, Effect.Commit _ -> {}

@@ -9,7 +9,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -234,21 +234,22 @@ public final class MessageDecoder {
     private static PeerMessage refused(Wire.ProposalRefused refused) throws MalformedFrame {
         var reason =
                 switch (refused.getReasonCase()) {
-                    case NOT_LEADER -> new Refusal.NotLeader(leader(refused.getNotLeader()));
+                    case NOT_LEADER -> new Rejection.NotLeader(leader(refused.getNotLeader()));
                     case TOO_MANY_UNCOMMITTED ->
-                            new Refusal.TooManyUncommitted(
+                            new Rejection.TooManyUncommitted(
                                     refused.getTooManyUncommitted().getLimit());
                     case TOO_MANY_UNCOMMITTED_BYTES ->
-                            new Refusal.TooManyUncommittedBytes(
+                            new Rejection.TooManyUncommittedBytes(
                                     refused.getTooManyUncommittedBytes().getLimit());
                     case TOO_MANY_UNAPPLIED ->
-                            new Refusal.TooManyUnapplied(refused.getTooManyUnapplied().getLimit());
+                            new Rejection.TooManyUnapplied(
+                                    refused.getTooManyUnapplied().getLimit());
                     case TOO_MANY_READS ->
-                            new Refusal.TooManyReads(refused.getTooManyReads().getLimit());
-                    case DISK_FULL -> new Refusal.DiskFull();
-                    case DISK_STALLED -> new Refusal.DiskStalled();
+                            new Rejection.TooManyReads(refused.getTooManyReads().getLimit());
+                    case DISK_FULL -> new Rejection.DiskFull();
+                    case DISK_STALLED -> new Rejection.DiskStalled();
                     case TRANSFERRING ->
-                            new Refusal.Transferring(
+                            new Rejection.Transferring(
                                     MemberId.of(refused.getTransferring().getTo()));
                     case REASON_NOT_SET ->
                             throw new MalformedFrame("a refusal gives no reason known here");

@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.raft.core.DiskState;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.core.Refusal;
+import io.balsa.raft.core.Rejection;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -205,22 +205,23 @@ public final class MessageEncoder {
         return Wire.Appended.newBuilder().setTerm(term).setMatched(matched).setStamp(stamp);
     }
 
-    private static Wire.ProposalRefused.Builder refused(long proposal, Refusal reason) {
+    private static Wire.ProposalRefused.Builder refused(long proposal, Rejection reason) {
         var refused = Wire.ProposalRefused.newBuilder().setProposal(proposal);
         switch (reason) {
-            case Refusal.NotLeader(var leader) ->
+            case Rejection.NotLeader(var leader) ->
                     refused.getNotLeaderBuilder().setLeader(leader == null ? 0 : leader.value());
-            case Refusal.TooManyUncommitted(var limit) ->
+            case Rejection.TooManyUncommitted(var limit) ->
                     refused.getTooManyUncommittedBuilder().setLimit(limit);
-            case Refusal.TooManyUncommittedBytes(var limit) ->
+            case Rejection.TooManyUncommittedBytes(var limit) ->
                     refused.getTooManyUncommittedBytesBuilder().setLimit(limit);
-            case Refusal.TooManyUnapplied(var limit) ->
+            case Rejection.TooManyUnapplied(var limit) ->
                     refused.getTooManyUnappliedBuilder().setLimit(limit);
-            case Refusal.TooManyReads(var limit) ->
+            case Rejection.TooManyReads(var limit) ->
                     refused.getTooManyReadsBuilder().setLimit(limit);
-            case Refusal.Transferring(var to) -> refused.getTransferringBuilder().setTo(to.value());
-            case Refusal.DiskFull() -> refused.setDiskFull(Wire.DiskFull.getDefaultInstance());
-            case Refusal.DiskStalled() ->
+            case Rejection.Transferring(var to) ->
+                    refused.getTransferringBuilder().setTo(to.value());
+            case Rejection.DiskFull() -> refused.setDiskFull(Wire.DiskFull.getDefaultInstance());
+            case Rejection.DiskStalled() ->
                     refused.setDiskStalled(Wire.DiskStalled.getDefaultInstance());
         }
         return refused;

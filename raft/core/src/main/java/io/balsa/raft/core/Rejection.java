@@ -3,29 +3,29 @@ package io.balsa.raft.core;
 import org.jspecify.annotations.Nullable;
 
 /// Why a member did not accept a proposal or a read.
-public sealed interface Refusal {
+public sealed interface Rejection {
     /// This member does not lead. `leader` is the one that does; null if unknown.
-    record NotLeader(@Nullable MemberId leader) implements Refusal {}
+    record NotLeader(@Nullable MemberId leader) implements Rejection {}
 
     /// Too many entries are not committed yet: [Limits#uncommittedEntriesMax()].
-    record TooManyUncommitted(long limit) implements Refusal {}
+    record TooManyUncommitted(long limit) implements Rejection {}
 
     /// Too many bytes are not committed yet: [Limits#uncommittedBytesMax()].
-    record TooManyUncommittedBytes(long limit) implements Refusal {}
+    record TooManyUncommittedBytes(long limit) implements Rejection {}
 
     /// Too many bytes are committed and not applied yet: the state machine is too slow.
-    record TooManyUnapplied(long limit) implements Refusal {}
+    record TooManyUnapplied(long limit) implements Rejection {}
 
     /// Too many reads wait for a quorum.
-    record TooManyReads(long limit) implements Refusal {}
+    record TooManyReads(long limit) implements Rejection {}
 
     /// Leadership is being transferred. Try again soon with the next leader.
-    record Transferring(MemberId to) implements Refusal {}
+    record Transferring(MemberId to) implements Rejection {}
 
     /// The leader's disk is full. Reads still work, and writes will when there is space.
-    record DiskFull() implements Refusal {}
+    record DiskFull() implements Rejection {}
 
     /// The leader's disk does not answer. Reads still work, and writes will when it answers or
     /// another member leads.
-    record DiskStalled() implements Refusal {}
+    record DiskStalled() implements Rejection {}
 }
