@@ -67,10 +67,7 @@ public final class Endpoints {
             etcdserverpb.Auth/RoleRevokePermission      ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.KVService/Execute                  USER       LOCAL   WRITE           CHANGE
             balsa.v1.LeaseService/Grant                 USER       LOCAL   WRITE           CHANGE
-            balsa.v1.LeaseService/Revoke                USER       LOCAL   WRITE           CHANGE
-            balsa.v1.LeaseService/Renew                 USER       LOCAL   RENEWAL         READ
             balsa.v1.LeaseService/Status                USER       LOCAL   READ            READ
-            balsa.v1.LeaseService/List                  USER       LOCAL   RANGE           READ
             balsa.v1.AdminService/Status                PUBLIC     LOCAL   MONITORING      NONE
             balsa.v1.AdminService/Watch                 PUBLIC     LOCAL   MONITORING      NONE
             balsa.v1.AdminService/Init                  BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE

@@ -5,22 +5,17 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.server.Server;
 import io.balsa.server.TestMembers;
-import io.balsa.wire.v1.CompareAndSet;
 import io.balsa.wire.v1.Consistency;
 import io.balsa.wire.v1.Delete;
 import io.balsa.wire.v1.ErrorDetail;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.Get;
-import io.balsa.wire.v1.HeldLock;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.Once;
 import io.balsa.wire.v1.Put;
-import io.balsa.wire.v1.Range;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -55,60 +50,6 @@ class KvServiceTest {
         assertThat(deleted.getDelete().getDeleted()).isEqualTo(1);
         assertThat(again.getDelete().getDeleted()).isZero();
         assertThat(execute(server, get("a", Consistency.CONSISTENCY_LOCAL)).getGet().hasPair())
-                .isFalse();
-    }
-
-    @Test
-    void readsRanges() throws Exception {
-        var server = members.alone();
-        for (var key : new String[] {"a1", "a2", "a3", "b"}) {
-            execute(server, put(key, "v"));
-        }
-
-        var range = Range.newBuilder().setKey(copyFromUtf8("a")).setEnd(copyFromUtf8("b"));
-        var two = execute(server, range(range.clone().setLimit(2)));
-        var keys = execute(server, range(range.clone().setKeysOnly(true)));
-        var count = execute(server, range(range.clone().setCountOnly(true)));
-
-        assertThat(two.getRange().getPairsList())
-                .extracting(pair -> pair.getKey().toStringUtf8())
-                .containsExactly("a1", "a2");
-        assertThat(two.getRange().getMore()).isTrue();
-        assertThat(two.getRange().getCount()).isEqualTo(3);
-        assertThat(keys.getRange().getPairsList()).allMatch(pair -> pair.getValue().isEmpty());
-        assertThat(count.getRange().getPairsList()).isEmpty();
-        assertThat(count.getRange().getCount()).isEqualTo(3);
-    }
-
-    @Test
-    void setsOnlyWhatIsAsExpected() throws Exception {
-        var server = members.alone();
-        var key = copyFromUtf8("k");
-        var created = cas(server, CompareAndSet.newBuilder().setAbsent(true), "1");
-        var twice = cas(server, CompareAndSet.newBuilder().setAbsent(true), "2");
-        var revision = created.getRevision();
-        var byRevision = cas(server, CompareAndSet.newBuilder().setModRevision(revision), "3");
-        var byValue = cas(server, CompareAndSet.newBuilder().setValue(copyFromUtf8("3")), "4");
-        var byVersion = cas(server, CompareAndSet.newBuilder().setVersion(3), "5");
-        var gone =
-                execute(
-                        server,
-                        ExecuteRequest.newBuilder()
-                                .setCompareAndSet(
-                                        CompareAndSet.newBuilder().setKey(key).setVersion(4))
-                                .build());
-
-        assertThat(created.getCompareAndSet().getSucceeded()).isTrue();
-        assertThat(twice.getCompareAndSet().getSucceeded()).isFalse();
-        assertThat(twice.getCompareAndSet().getActual().getValue().toStringUtf8()).isEqualTo("1");
-        assertThat(byRevision.getCompareAndSet().getSucceeded()).isTrue();
-        assertThat(byValue.getCompareAndSet().getSucceeded()).isTrue();
-        assertThat(byVersion.getCompareAndSet().getSucceeded()).isTrue();
-        assertThat(gone.getCompareAndSet().getSucceeded()).isTrue();
-        assertThat(
-                        execute(server, get("k", Consistency.CONSISTENCY_LINEARIZABLE))
-                                .getGet()
-                                .hasPair())
                 .isFalse();
     }
 
@@ -162,22 +103,6 @@ class KvServiceTest {
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setOnce(once).build(),
                 "a read has no place in a session");
-        refuses(
-                server,
-                ExecuteRequest.newBuilder()
-                        .setCompareAndSet(CompareAndSet.newBuilder().setKey(copyFromUtf8("a")))
-                        .build(),
-                "nothing is expected");
-        var noToken = HeldLock.newBuilder().setKey(copyFromUtf8("lock"));
-        refuses(
-                server,
-                ExecuteRequest.newBuilder()
-                        .setCompareAndSet(
-                                CompareAndSet.newBuilder()
-                                        .setKey(copyFromUtf8("a"))
-                                        .setLock(noToken))
-                        .build(),
-                "a fencing token is at least 1");
     }
 
     /// The first write went to a leader without a quorum, so its result is unknown.
@@ -219,11 +144,6 @@ class KvServiceTest {
                 .execute(request);
     }
 
-    private ExecuteResponse cas(Server server, CompareAndSet.Builder expected, String update) {
-        var wanted = expected.setKey(copyFromUtf8("k")).setUpdate(ByteString.copyFromUtf8(update));
-        return execute(server, ExecuteRequest.newBuilder().setCompareAndSet(wanted).build());
-    }
-
     private static ExecuteRequest put(String key, String value) {
         return ExecuteRequest.newBuilder()
                 .setPut(
@@ -244,9 +164,5 @@ class KvServiceTest {
         return ExecuteRequest.newBuilder()
                 .setDelete(Delete.newBuilder().setKey(copyFromUtf8(key)))
                 .build();
-    }
-
-    private static ExecuteRequest range(Range.Builder range) {
-        return ExecuteRequest.newBuilder().setRange(range).build();
     }
 }

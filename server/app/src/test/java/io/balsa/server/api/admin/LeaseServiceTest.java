@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.server.Server;
 import io.balsa.server.TestMembers;
-import io.balsa.wire.v1.CompareAndSet;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseLeasesRequest;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
+import io.balsa.wire.etcd.LeaseStatus;
 import io.balsa.wire.v1.ErrorDetail.Reason;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
@@ -19,20 +22,15 @@ import io.balsa.wire.v1.Lease;
 import io.balsa.wire.v1.LeaseServiceGrpc;
 import io.balsa.wire.v1.LeaseServiceGrpc.LeaseServiceBlockingV2Stub;
 import io.balsa.wire.v1.LeaseStatusRequest;
-import io.balsa.wire.v1.ListLeasesRequest;
 import io.balsa.wire.v1.Put;
-import io.balsa.wire.v1.RenewLeasesRequest;
-import io.balsa.wire.v1.RevokeLeaseRequest;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.util.Collections;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 class LeaseServiceTest {
     @RegisterExtension final TestMembers members = new TestMembers();
@@ -50,7 +48,11 @@ class LeaseServiceTest {
         assertThat(lease.getTtlMillis()).isEqualTo(99_999);
         assertThat(lease.getRemainingMillis()).isBetween(1L, 99_999L);
         assertThat(lease.getKeysList()).containsExactly(copyFromUtf8("k"));
-        assertThat(leases(server).list(ListLeasesRequest.getDefaultInstance()).getIdsList())
+        assertThat(
+                        etcd(server)
+                                .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+                                .getLeasesList())
+                .extracting(LeaseStatus::getID)
                 .containsExactly(-7L, granted.getId());
     }
 
@@ -59,7 +61,7 @@ class LeaseServiceTest {
         var server = members.alone(TestMembers.LONGER_LEASES);
         var _ = grant(server, 100_000, 7);
         put(server, Put.newBuilder().setLease(7));
-        var _ = leases(server).revoke(RevokeLeaseRequest.newBuilder().setId(7).build());
+        var _ = etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(7).build());
         assertThat(leaseOfKey(server)).isEqualTo(-1);
 
         var granted = grant(server, 1, 8);
@@ -67,31 +69,6 @@ class LeaseServiceTest {
         assertThat(granted.getTtlMillis()).isGreaterThan(1);
         TestMembers.await(() -> leaseOfKey(server) == -1);
         assertThat(status(server, 8)).isEqualTo(Lease.getDefaultInstance());
-    }
-
-    /// Many in one request, and more requests than may wait at a time.
-    @Test
-    void renewsManyLeasesOverOneStream() throws Exception {
-        var server = members.alone();
-        var _ = grant(server, 100_000, 1);
-        var _ = grant(server, 200_000, 3);
-        var request = RenewLeasesRequest.newBuilder();
-        request.addAllIds(
-                LongStream.rangeClosed(1, LeaseService.RENEWED_LEASES_MAX).boxed().toList());
-        var requests = 20;
-
-        var stream = leases(server).renew();
-        for (var i = 0; i < requests; i++) {
-            assertThat(stream.write(request.build())).isTrue();
-        }
-        stream.halfClose();
-        for (var i = 0; i < requests; i++) {
-            var answer = Objects.requireNonNull(stream.read()).getTtlMillisList();
-            assertThat(answer)
-                    .hasSize(LeaseService.RENEWED_LEASES_MAX)
-                    .startsWith(100_000L, 0L, 200_000L, 0L);
-        }
-        assertThat(stream.read()).isNull();
     }
 
     @Test
@@ -104,11 +81,6 @@ class LeaseServiceTest {
         assertThat(leaseOfKey(server)).isEqualTo(7);
         put(server, Put.newBuilder());
         assertThat(leaseOfKey(server)).isZero();
-
-        var swap = CompareAndSet.newBuilder().setKey(copyFromUtf8("k")).setVersion(3);
-        var request = ExecuteRequest.newBuilder();
-        execute(server, request.setCompareAndSet(swap.setUpdate(copyFromUtf8("v")).setLease(7)));
-        assertThat(leaseOfKey(server)).isEqualTo(7);
     }
 
     @Test
@@ -123,8 +95,8 @@ class LeaseServiceTest {
                 Status.Code.FAILED_PRECONDITION,
                 Reason.REASON_INVALID);
         refuses(
-                () -> leases(server).revoke(RevokeLeaseRequest.newBuilder().setId(8).build()),
-                Status.Code.FAILED_PRECONDITION,
+                () -> etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(8).build()),
+                Status.Code.NOT_FOUND,
                 Reason.REASON_NOT_FOUND);
         refuses(
                 () -> put(server, Put.newBuilder().setLease(8)),
@@ -132,15 +104,6 @@ class LeaseServiceTest {
                 Reason.REASON_NOT_FOUND);
         refuses(
                 () -> put(server, Put.newBuilder().setLease(7).setKeepLease(true)),
-                Status.Code.INVALID_ARGUMENT,
-                Reason.REASON_INVALID);
-        refuses(
-                () -> {
-                    var ids = Collections.nCopies(LeaseService.RENEWED_LEASES_MAX + 1, 7L);
-                    var stream = leases(server).renew();
-                    var _ = stream.write(RenewLeasesRequest.newBuilder().addAllIds(ids).build());
-                    var _ = stream.read();
-                },
                 Status.Code.INVALID_ARGUMENT,
                 Reason.REASON_INVALID);
     }
@@ -172,6 +135,11 @@ class LeaseServiceTest {
 
     private LeaseServiceBlockingV2Stub leases(Server server) {
         return LeaseServiceGrpc.newBlockingV2Stub(members.channel(server))
+                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    }
+
+    private LeaseGrpc.LeaseBlockingV2Stub etcd(Server server) {
+        return LeaseGrpc.newBlockingV2Stub(members.channel(server))
                 .withDeadlineAfter(60, TimeUnit.SECONDS);
     }
 

@@ -50,8 +50,7 @@ class EveryEndpointTest {
                     """
                     etcdserverpb.Lease/LeaseGrant, etcdserverpb.Lease/LeaseRevoke,
                     etcdserverpb.Lease/LeaseKeepAlive, etcdserverpb.Lease/LeaseTimeToLive,
-                    balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Revoke,
-                    balsa.v1.LeaseService/Renew, balsa.v1.LeaseService/Status,
+                    balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Status,
                     etcdserverpb.Cluster/MemberList, etcdserverpb.Maintenance/Status,
                     etcdserverpb.Maintenance/Alarm, POST /storage/times
                     """);
