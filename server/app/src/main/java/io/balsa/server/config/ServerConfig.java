@@ -14,12 +14,12 @@ import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.watch.WatchLimits;
+import io.balsa.server.telemetry.tracing.TracingOptions;
 import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,7 @@ public record ServerConfig(
         Logging logging,
         Metrics metrics,
         Security security,
-        Tracing tracing,
+        TracingOptions tracing,
         Storage storage) {
 
     /// Heartbeats and election timeouts.
@@ -224,14 +224,6 @@ public record ServerConfig(
     /// @param token the file with the admin token
     /// @param admitsCertificates a client certificate is enough
     public record Admin(@Nullable TokenFile token, boolean admitsCertificates) {}
-
-    /// Whether to trace writes, and where to send the spans.
-    ///
-    /// @param endpoint a collector's address for OTLP over HTTP
-    /// @param sampleRatio which part of the requests is traced if the client does not decide it,
-    ///   from 0 to 1
-    /// @param serviceName the name of the cluster in traces
-    public record Tracing(boolean enabled, URI endpoint, double sampleRatio, String serviceName) {}
 
     /// What keeps the log on disk.
     public enum LogKind {

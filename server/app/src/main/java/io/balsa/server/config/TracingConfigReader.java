@@ -1,6 +1,6 @@
 package io.balsa.server.config;
 
-import io.balsa.server.config.ServerConfig.Tracing;
+import io.balsa.server.telemetry.tracing.TracingOptions;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -19,8 +19,8 @@ final class TracingConfigReader {
         this.settings = settings;
     }
 
-    Tracing tracing() {
-        return new Tracing(
+    TracingOptions tracing() {
+        return new TracingOptions(
                 settings.flag("tracing.enabled", false),
                 endpoint(),
                 settings.ratio("tracing.sample_ratio", 1),

@@ -80,7 +80,10 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
                 pipeline.open(
                         endpoint,
                         new Call.Transport(
-                                Credentials.of(http),
+                                Credentials.of(
+                                        http.headers(),
+                                        http.connection().session(),
+                                        http.connection().client()),
                                 connection.stayOpen()::test,
                                 connection.eventLoop(),
                                 false));

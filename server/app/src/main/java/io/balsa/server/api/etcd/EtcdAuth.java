@@ -29,6 +29,7 @@ import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -251,7 +252,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                     }
                     var response = AuthRoleGetResponse.newBuilder().setHeader(seen.header);
                     role.permissions()
-                            .forEach(each -> response.addPerm(EtcdResponses.permission(each)));
+                            .forEach(each -> response.addPerm(EtcdMessages.permission(each)));
                     return response.build();
                 });
     }

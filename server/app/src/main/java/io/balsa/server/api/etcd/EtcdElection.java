@@ -5,6 +5,7 @@ import static io.balsa.server.service.codec.ByteStrings.bytes;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.lock.ClientElections.Leader;
 import io.balsa.server.service.lock.ElectionObservation;
@@ -80,7 +81,7 @@ public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
     private LeaderResponse response(Leader leader) {
         return LeaderResponse.newBuilder()
                 .setHeader(headers.of(leader.term(), leader.revision()))
-                .setKv(EtcdResponses.pair(leader.pair()))
+                .setKv(EtcdMessages.keyValue(leader.pair()))
                 .build();
     }
 

@@ -1,8 +1,5 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.server.service.codec.ByteStrings.string;
-
-import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvResult.AuthResult;
 import io.balsa.kv.store.KvResult.CompactResult;
@@ -13,7 +10,7 @@ import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.KvResult.SettingResult;
 import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.kv.store.auth.Permission;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.DeleteRangeResponse;
 import io.balsa.wire.etcd.PutResponse;
 import io.balsa.wire.etcd.RangeResponse;
@@ -22,14 +19,14 @@ import io.balsa.wire.etcd.ResponseOp;
 import io.balsa.wire.etcd.TxnResponse;
 
 /// Converts the store's results into etcd's answers.
-public final class EtcdResponses {
+final class EtcdResponses {
     private EtcdResponses() {}
 
     static PutResponse put(ResponseHeader header, PutResult result) {
         var answer = PutResponse.newBuilder().setHeader(header);
         var previous = result.previous();
         if (previous != null) {
-            answer.setPrevKv(pair(previous));
+            answer.setPrevKv(EtcdMessages.keyValue(previous));
         }
         return answer.build();
     }
@@ -37,7 +34,7 @@ public final class EtcdResponses {
     static DeleteRangeResponse delete(ResponseHeader header, DeleteResult result) {
         var answer =
                 DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());
-        result.previous().forEach(pair -> answer.addPrevKvs(pair(pair)));
+        result.previous().forEach(pair -> answer.addPrevKvs(EtcdMessages.keyValue(pair)));
         return answer.build();
     }
 
@@ -47,7 +44,7 @@ public final class EtcdResponses {
                         .setHeader(header)
                         .setMore(result.more())
                         .setCount(result.count());
-        result.pairs().forEach(pair -> answer.addKvs(pair(pair)));
+        result.pairs().forEach(pair -> answer.addKvs(EtcdMessages.keyValue(pair)));
         return answer.build();
     }
 
@@ -70,26 +67,5 @@ public final class EtcdResponses {
                     throw new IllegalStateException("no part of a transaction: " + result);
         }
         return answer.build();
-    }
-
-    /// A permission of a role.
-    public static io.balsa.wire.etcd.Permission permission(Permission permission) {
-        return io.balsa.wire.etcd.Permission.newBuilder()
-                .setPermTypeValue(Permission.KINDS.indexOf(permission.access()))
-                .setKey(string(permission.keys().key()))
-                .setRangeEnd(string(permission.keys().end()))
-                .build();
-    }
-
-    /// A pair with everything that is known of it.
-    public static io.balsa.wire.etcd.KeyValue pair(KeyValue pair) {
-        return io.balsa.wire.etcd.KeyValue.newBuilder()
-                .setKey(string(pair.key()))
-                .setCreateRevision(pair.createRevision())
-                .setModRevision(pair.modRevision())
-                .setVersion(pair.version())
-                .setValue(string(pair.value()))
-                .setLease(pair.lease())
-                .build();
     }
 }

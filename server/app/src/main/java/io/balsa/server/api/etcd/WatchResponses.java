@@ -3,6 +3,7 @@ package io.balsa.server.api.etcd;
 import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.KeyChange;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchEvent;
 import io.balsa.server.service.watch.Watcher;
@@ -44,13 +45,13 @@ public final class WatchResponses {
     ///
     /// @param previous add what the key was before
     public static byte[] encode(KeyChange change, boolean previous) {
-        var event = Event.newBuilder().setKv(EtcdResponses.pair(change.pair()));
+        var event = Event.newBuilder().setKv(EtcdMessages.keyValue(change.pair()));
         if (change.isDelete()) {
             event.setType(EventType.DELETE);
         }
         var before = change.previous();
         if (previous && before != null) {
-            event.setPrevKv(EtcdResponses.pair(before));
+            event.setPrevKv(EtcdMessages.keyValue(before));
         }
         return bytes(WatchResponse.newBuilder().addEvents(event));
     }

@@ -1,6 +1,5 @@
 package io.balsa.server.service.request;
 
-import io.balsa.server.net.http.HttpRequest;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -36,13 +35,9 @@ public record Credentials(
 
     /// The credentials of an HTTP request. The token is in the header `authorization`, else
     /// `grpc-metadata-token`, else `grpc-metadata-authorization`.
-    public static Credentials of(HttpRequest request) {
-        var connection = request.connection();
-        return of(request.headers(), connection.session(), connection.client());
-    }
-
+    ///
     /// @param headers of an HTTP request, by lower-case name
-    static Credentials of(
+    public static Credentials of(
             Map<String, String> headers,
             @Nullable SSLSession session,
             @Nullable SocketAddress address) {

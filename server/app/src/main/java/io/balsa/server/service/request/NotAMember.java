@@ -44,7 +44,8 @@ public final class NotAMember {
     }
 
     /// The same failure. If this member belongs to no group, the message says what to do.
-    static RequestFailure explain(RequestFailure failure, MembershipStatus membershipStatus) {
+    public static RequestFailure explain(
+            RequestFailure failure, MembershipStatus membershipStatus) {
         if (failure.category() != FailureCategory.NO_LEADER
                 && failure.category() != FailureCategory.TIMED_OUT) {
             return failure;

@@ -86,7 +86,7 @@ public final class RequestFailure extends Exception {
     }
 
     /// The failure of a read or a write.
-    static RequestFailure of(RaftException failure) {
+    public static RequestFailure of(RaftException failure) {
         var category =
                 switch (failure) {
                     case RaftException.NoLeader _, RaftException.ChangeRefused _ ->
@@ -107,7 +107,7 @@ public final class RequestFailure extends Exception {
     }
 
     /// The failure of a change to the group.
-    static RequestFailure ofChange(RaftException failure) {
+    public static RequestFailure ofChange(RaftException failure) {
         var category =
                 switch (failure) {
                     case RaftException.ChangeRefused refused -> category(refused.reason());

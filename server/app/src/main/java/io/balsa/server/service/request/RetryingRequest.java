@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param <R> the group's result
 /// @param <A> the answer for the client
-final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
+public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// Shorter than any election, and long enough for many waiting requests.
     private static final long FIRST_DELAY_NANOS = 5_000_000;
 
@@ -46,7 +46,7 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private long awaitsRetryUntil = since;
 
     /// The kind of a request decides when it may be repeated.
-    enum Kind {
+    public enum Kind {
         /// A write that must not be applied twice: only if it certainly was not applied.
         WRITE,
         /// A write that the store recognises if it comes again: always.
@@ -68,7 +68,7 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// @param attempt one attempt; fails with a [RequestFailure] if another one is useless
     /// @param delivery creates the client's answer from a result, possibly later
     /// @param explanation adds details to a failure before the client gets it
-    RetryingRequest(
+    public RetryingRequest(
             RequestDeadlines deadlines,
             Supplier<CompletableFuture<R>> attempt,
             BiConsumer<R, CompletableFuture<A>> delivery,
@@ -82,7 +82,7 @@ final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         this.delay = kind.isChange() ? CHANGE_DELAY_NANOS : FIRST_DELAY_NANOS;
     }
 
-    CompletableFuture<A> start() {
+    public CompletableFuture<A> start() {
         if (!kind.isChange()) {
             deadlines.add(this);
         }

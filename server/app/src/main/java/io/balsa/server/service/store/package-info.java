@@ -1,7 +1,6 @@
-/// What all APIs use to reach the Raft group: its store and its membership.
+/// Reads and writes of the replicated key-value store, through Raft.
 ///
-/// Start with [ReplicatedStore] for keys and with [GroupAdministration] for members.
-/// [RetryingRequest] retries requests of clients, and [RequestFailure] is why one failed.
+/// Start with [ReplicatedStore].
 @NullMarked
 package io.balsa.server.service.store;
 

@@ -2,7 +2,6 @@ package io.balsa.server.telemetry.tracing;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.metrics.Observer;
-import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.store.WriteTracer;
 import io.grpc.ServerInterceptor;
@@ -33,7 +32,7 @@ public final class Tracing implements AutoCloseable {
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
-    private Tracing(MemberId member, ServerConfig.Tracing config, SpanProcessor spans) {
+    private Tracing(MemberId member, TracingOptions config, SpanProcessor spans) {
         provider =
                 SdkTracerProvider.builder()
                         .setResource(resource(member, config))
@@ -45,7 +44,7 @@ public final class Tracing implements AutoCloseable {
         tracer = provider.get("io.balsa.server");
     }
 
-    private static Resource resource(MemberId member, ServerConfig.Tracing config) {
+    private static Resource resource(MemberId member, TracingOptions config) {
         return Resource.getDefault()
                 .merge(
                         Resource.create(
@@ -57,7 +56,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Sends spans to a collector, in batches.
-    public static Tracing open(MemberId member, ServerConfig.Tracing config) {
+    public static Tracing open(MemberId member, TracingOptions config) {
         var exporter =
                 OtlpHttpSpanExporter.builder()
                         .setEndpoint(config.endpoint().toString())
@@ -71,7 +70,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Passes spans to `spans`.
-    public static Tracing to(MemberId member, ServerConfig.Tracing config, SpanProcessor spans) {
+    public static Tracing to(MemberId member, TracingOptions config, SpanProcessor spans) {
         return new Tracing(member, config, spans);
     }
 

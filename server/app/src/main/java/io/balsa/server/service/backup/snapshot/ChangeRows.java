@@ -4,8 +4,8 @@ import static java.util.Comparator.comparingLong;
 
 import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.server.api.etcd.EtcdResponses;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.codec.EtcdMessages;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class ChangeRows implements Closeable {
         try {
             taker.take(
                     new RowKey(revision, place, isDelete).encoded(),
-                    EtcdResponses.pair(kept).toByteArray());
+                    EtcdMessages.keyValue(kept).toByteArray());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -11,9 +11,9 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Role;
 import io.balsa.kv.store.auth.User;
-import io.balsa.server.api.etcd.EtcdResponses;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
 import io.balsa.server.service.codec.ByteStrings;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.UserAddOptions;
 
 import java.io.IOException;
@@ -59,8 +59,7 @@ record UserRows(AuthState state) {
             var row =
                     io.balsa.wire.etcd.Role.newBuilder()
                             .setName(ByteString.copyFromUtf8(role.name()));
-            role.permissions()
-                    .forEach(each -> row.addKeyPermission(EtcdResponses.permission(each)));
+            role.permissions().forEach(each -> row.addKeyPermission(EtcdMessages.permission(each)));
             taker.take(role.name().getBytes(UTF_8), row.build().toByteArray());
         }
     }

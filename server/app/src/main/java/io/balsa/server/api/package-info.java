@@ -1,0 +1,9 @@
+/// The client APIs. Each decodes its messages into requests for `service.pipeline` and encodes the
+/// results; none makes decisions of its own.
+///
+/// Start with `etcd`, the etcd v3 gRPC API. `gateway` serves it as JSON, `admin` is Balsa's own
+/// API, `keys` serves the console, and `binding` connects them all to the pipeline.
+@NullMarked
+package io.balsa.server.api;
+
+import org.jspecify.annotations.NullMarked;

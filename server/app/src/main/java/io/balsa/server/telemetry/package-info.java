@@ -1,0 +1,5 @@
+/// Observability: `logging`, Prometheus `metrics` and OpenTelemetry `tracing`.
+@NullMarked
+package io.balsa.server.telemetry;
+
+import org.jspecify.annotations.NullMarked;
