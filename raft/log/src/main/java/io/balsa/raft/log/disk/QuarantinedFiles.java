@@ -12,7 +12,7 @@ public final class QuarantinedFiles {
 
     /// Renames the files that `which` selects. A file that was set aside under the same name before
     /// stays, and the new one is deleted, because it came from another member meanwhile.
-    public static void setAside(Disk disk, Predicate<String> which) throws IOException {
+    public static void quarantine(Disk disk, Predicate<String> which) throws IOException {
         for (var name : disk.list()) {
             if (!which.test(name)) {
                 continue;

@@ -67,7 +67,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 return new MemberStores(stores.log, stores.snapshots, List.copyOf(repairs));
             } catch (CorruptSnapshotException damage) {
                 checkIsFirst(repairs, damage);
-                DiskSnapshots.setAside(snapshots);
+                DiskSnapshots.quarantine(snapshots);
                 repairs.add(damage.damage() + SET_ASIDE);
             } catch (CorruptLogException damage) {
                 checkIsFirst(repairs, damage);

@@ -143,7 +143,7 @@ public final class SegmentedLog implements LogStore {
     public static void replace(Disk disk, int segmentBytes) throws IOException {
         UnusableMarkerFile.check(disk);
         BallotFile.noteDamage(disk, DamagedLogEnd.of(disk));
-        QuarantinedFiles.setAside(disk, name -> Segment.isName(name) || LogBaseFile.isName(name));
+        QuarantinedFiles.quarantine(disk, name -> Segment.isName(name) || LogBaseFile.isName(name));
         createFirstSegment(disk, segmentBytes);
     }
 

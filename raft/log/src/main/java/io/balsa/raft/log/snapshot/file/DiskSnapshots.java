@@ -131,8 +131,8 @@ public final class DiskSnapshots implements SnapshotStore {
 
     /// Renames all finished snapshots, because the newest one is damaged. The member starts without
     /// one then.
-    public static void setAside(Disk disk) throws IOException {
-        QuarantinedFiles.setAside(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
+    public static void quarantine(Disk disk) throws IOException {
+        QuarantinedFiles.quarantine(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
     }
 
     private void deleteUselessPartial() throws IOException {
