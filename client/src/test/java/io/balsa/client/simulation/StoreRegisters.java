@@ -16,7 +16,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 import io.balsa.raft.testkit.simulation.SimulatedService.Member;
 
@@ -63,19 +63,19 @@ final class StoreRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public Answer answer(Action action, KvResult result) {
+    public Result answer(Action action, KvResult result) {
         return switch (result) {
-            case PutResult _ -> new Answer.Done();
-            case DeleteResult delete -> new Answer.Deleted(delete.deleted() > 0);
-            case TxnResult txn -> new Answer.Compared(txn.succeeded());
+            case PutResult _ -> new Result.Done();
+            case DeleteResult delete -> new Result.Deleted(delete.deleted() > 0);
+            case TxnResult txn -> new Result.Compared(txn.succeeded());
             default -> throw new AssertionError(action + " is answered with " + result);
         };
     }
 
     @Override
-    public Answer read(String key) {
+    public Result read(String key) {
         var found = (RangeResult) store.read(RangeQuery.of(KeyRange.of(Bytes.of(key))));
-        return new Answer.Value(
+        return new Result.Value(
                 found.keyValues().isEmpty() ? null : found.keyValues().getFirst().value().text());
     }
 

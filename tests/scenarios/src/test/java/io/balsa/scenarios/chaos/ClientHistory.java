@@ -6,7 +6,7 @@ import io.balsa.raft.testkit.history.LinearizabilityChecker;
 import io.balsa.raft.testkit.history.RecordedOperation;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.Verdict;
 
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class ClientHistory {
 
     private static final int OPEN_MAX = 4;
 
-    private final History<Action, Answer> registers = new History<>();
+    private final History<Action, Result> registers = new History<>();
     private final Set<String> acknowledged = new TreeSet<>();
     private final Set<String> refused = new TreeSet<>();
     private final Map<Integer, RegisterUse> uses = new HashMap<>();
@@ -53,7 +53,7 @@ final class ClientHistory {
     /// of it.
     ///
     /// @throws CallFailure as `call` does
-    Answer register(int client, int number, Action action, Question question) throws Exception {
+    Result register(int client, int number, Action action, Question question) throws Exception {
         var use = use(number);
         try {
             return register(client, use.key, action, () -> question.ask(use.key));
@@ -67,7 +67,7 @@ final class ClientHistory {
 
     /// Asks something of the register `key`.
     interface Question {
-        Answer ask(String key) throws Exception;
+        Result ask(String key) throws Exception;
     }
 
     private synchronized RegisterUse use(int number) {
@@ -88,7 +88,7 @@ final class ClientHistory {
     /// happened or certainly did not.
     ///
     /// @throws CallFailure as `call` does
-    Answer register(int client, String key, Action action, Callable<Answer> call) throws Exception {
+    Result register(int client, String key, Action action, Callable<Result> call) throws Exception {
         var number = begin(client, key, action);
         try {
             var answer = call.call();
@@ -123,7 +123,7 @@ final class ClientHistory {
         return registers.begin(client, key, action, System.nanoTime());
     }
 
-    private synchronized void end(int number, Answer answer) {
+    private synchronized void end(int number, Result answer) {
         registers.end(number, answer, System.nanoTime());
     }
 

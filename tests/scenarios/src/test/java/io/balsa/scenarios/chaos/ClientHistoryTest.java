@@ -6,8 +6,8 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
 import io.balsa.raft.testkit.history.Register.Content;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.RegisterActionGenerator;
 
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class ClientHistoryTest {
         assertThat(history.wrongAnswers()).isEmpty();
     }
 
-    private Answer carryOut(String key, Action action, boolean isGivenUp) {
+    private Result carryOut(String key, Action action, boolean isGivenUp) {
         if (isGivenUp) {
             late.add(() -> apply(key, action));
             throw new CallFailure(FailureReason.TIMED_OUT, "late", true);
@@ -57,7 +57,7 @@ class ClientHistoryTest {
         return apply(key, action);
     }
 
-    private Answer apply(String key, Action action) {
+    private Result apply(String key, Action action) {
         var step = model.step(contents.getOrDefault(key, model.initial()), action);
         contents.put(key, step.state());
         return step.output();

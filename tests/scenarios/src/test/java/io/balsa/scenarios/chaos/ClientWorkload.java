@@ -14,7 +14,7 @@ import io.balsa.client.Operation;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.Transaction;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.RegisterActionGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -191,7 +191,7 @@ final class ClientWorkload implements AutoCloseable {
                             register,
                             action,
                             key -> carryOut(keys, key, action, consistency));
-            if (answer instanceof Answer.Value(var value)) {
+            if (answer instanceof Result.Value(var value)) {
                 seen = value;
             }
         }
@@ -202,22 +202,22 @@ final class ClientWorkload implements AutoCloseable {
     }
 
     /// Asks a register through a client, in the words of the checker.
-    static Answer carryOut(Keys keys, String name, Action action, Consistency consistency) {
+    static Result carryOut(Keys keys, String name, Action action, Consistency consistency) {
         var key = ByteString.copyFromUtf8(name);
         return switch (action) {
             case Action.Get() ->
-                    new Answer.Value(
+                    new Result.Value(
                             keys.range(RangeQuery.of(KeyRange.of(key)).with(consistency))
                                     .first()
                                     .map(KeyValue::text)
                                     .orElse(null));
             case Action.Put(var value) -> {
                 keys.put(name, value);
-                yield new Answer.Done();
+                yield new Result.Done();
             }
-            case Action.Delete() -> new Answer.Deleted(keys.delete(KeyRange.of(key)).count() > 0);
+            case Action.Delete() -> new Result.Deleted(keys.delete(KeyRange.of(key)).count() > 0);
             case Action.CompareAndSet(var expected, var value) ->
-                    new Answer.Compared(
+                    new Result.Compared(
                             keys.commit(
                                             Transaction.when(expected(name, expected))
                                                     .then(Operation.put(name, value)))

@@ -6,7 +6,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 import io.balsa.raft.testkit.simulation.Simulation;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
@@ -39,12 +39,12 @@ class DivergenceFoundTest {
         }
 
         @Override
-        public Answer answer(Action action, R result) {
+        public Result answer(Action action, R result) {
             return store.answer(action, result);
         }
 
         @Override
-        public Answer read(String key) {
+        public Result read(String key) {
             return store.read(key);
         }
 

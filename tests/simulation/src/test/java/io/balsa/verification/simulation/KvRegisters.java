@@ -13,7 +13,7 @@ import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 
 import org.jspecify.annotations.Nullable;
@@ -78,11 +78,11 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public Answer answer(Action action, KvResult result) {
+    public Result answer(Action action, KvResult result) {
         return switch (result) {
-            case KvResult.PutResult _ -> new Answer.Done();
-            case KvResult.DeleteResult(_, var deleted, _) -> new Answer.Deleted(deleted > 0);
-            case KvResult.TxnResult(_, var succeeded, _) -> new Answer.Compared(succeeded);
+            case KvResult.PutResult _ -> new Result.Done();
+            case KvResult.DeleteResult(_, var deleted, _) -> new Result.Deleted(deleted > 0);
+            case KvResult.TxnResult(_, var succeeded, _) -> new Result.Compared(succeeded);
             case KvResult.RangeResult _,
                     KvResult.AuthResult _,
                     KvResult.CompactResult _,
@@ -94,10 +94,10 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public Answer read(String key) {
+    public Result read(String key) {
         var query = RangeQuery.of(KeyRange.of(Bytes.of(key)));
         if (store.read(query) instanceof KvResult.RangeResult(_, var pairs, _, _)) {
-            return new Answer.Value(pairs.isEmpty() ? null : pairs.getFirst().value().text());
+            return new Result.Value(pairs.isEmpty() ? null : pairs.getFirst().value().text());
         }
         throw new AssertionError("a range query is answered with a range");
     }

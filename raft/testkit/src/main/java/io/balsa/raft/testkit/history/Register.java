@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /// One key of a key-value store, as clients see it.
 public final class Register
-        implements SequentialModel<Register.Content, Register.Action, Register.Answer> {
+        implements SequentialModel<Register.Content, Register.Action, Register.Result> {
 
     /// The content of a register; null if the key does not exist.
     public record Content(@Nullable String value) {}
@@ -28,18 +28,18 @@ public final class Register
     }
 
     /// The answers of a register.
-    public sealed interface Answer {
+    public sealed interface Result {
         /// The answer to [Action.Get].
-        record Value(@Nullable String value) implements Answer {}
+        record Value(@Nullable String value) implements Result {}
 
         /// The answer to [Action.Put].
-        record Done() implements Answer {}
+        record Done() implements Result {}
 
         /// The answer to [Action.Delete]: did the key exist?
-        record Deleted(boolean existed) implements Answer {}
+        record Deleted(boolean existed) implements Result {}
 
         /// The answer to [Action.CompareAndSet]: did the register contain the expected value?
-        record Compared(boolean equal) implements Answer {}
+        record Compared(boolean equal) implements Result {}
     }
 
     @Override
@@ -48,27 +48,27 @@ public final class Register
     }
 
     @Override
-    public Step<Content, Answer> step(Content before, Action action) {
+    public Step<Content, Result> step(Content before, Action action) {
         return switch (action) {
-            case Action.Get() -> new Step<>(before, new Answer.Value(before.value));
-            case Action.Put(var value) -> new Step<>(new Content(value), new Answer.Done());
+            case Action.Get() -> new Step<>(before, new Result.Value(before.value));
+            case Action.Put(var value) -> new Step<>(new Content(value), new Result.Done());
             case Action.Delete() ->
-                    new Step<>(new Content(null), new Answer.Deleted(before.value != null));
+                    new Step<>(new Content(null), new Result.Deleted(before.value != null));
             case Action.CompareAndSet(var expected, var value) -> {
                 var equal = Objects.equals(before.value, expected);
                 var after = equal ? new Content(value) : before;
-                yield new Step<>(after, new Answer.Compared(equal));
+                yield new Step<>(after, new Result.Compared(equal));
             }
         };
     }
 
     @Override
-    public boolean isRead(Action action, Answer answer) {
+    public boolean isRead(Action action, Result answer) {
         return switch (answer) {
-            case Answer.Value _ -> true;
-            case Answer.Done _ -> false;
-            case Answer.Deleted(var existed) -> !existed;
-            case Answer.Compared(var equal) -> !equal;
+            case Result.Value _ -> true;
+            case Result.Done _ -> false;
+            case Result.Deleted(var existed) -> !existed;
+            case Result.Compared(var equal) -> !equal;
         };
     }
 }

@@ -6,8 +6,8 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
 import io.balsa.raft.testkit.history.Register.Content;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.world.Fingerprint;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A minimal state machine for simulations: a map of registers.
-public final class RegisterMap implements RegisterStateMachine<Answer> {
+public final class RegisterMap implements RegisterStateMachine<Result> {
     private static final String SEPARATOR = "\n";
     private static final String NOTHING = "";
 
@@ -47,7 +47,7 @@ public final class RegisterMap implements RegisterStateMachine<Answer> {
     }
 
     @Override
-    public Answer apply(EntryId id, ByteBuffer command) {
+    public Result apply(EntryId id, ByteBuffer command) {
         history = Fingerprint.mix(Fingerprint.mix(history, Fingerprint.of(id)), contents.size());
         var words = UTF_8.decode(command).toString().split(SEPARATOR, -1);
         var action =
@@ -66,13 +66,13 @@ public final class RegisterMap implements RegisterStateMachine<Answer> {
     }
 
     @Override
-    public Answer answer(Action action, Answer result) {
+    public Result answer(Action action, Result result) {
         return result;
     }
 
     @Override
-    public Answer read(String key) {
-        return new Answer.Value(content(key).value());
+    public Result read(String key) {
+        return new Result.Value(content(key).value());
     }
 
     @Override

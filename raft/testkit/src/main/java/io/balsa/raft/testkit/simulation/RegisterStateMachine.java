@@ -15,10 +15,10 @@ public interface RegisterStateMachine<R> extends StateMachine<R> {
     ByteBuffer command(String key, Register.Action action);
 
     /// What the client of such a command is told.
-    Register.Answer answer(Register.Action action, R result);
+    Register.Result answer(Register.Action action, R result);
 
     /// The present value of `key`.
-    Register.Answer read(String key);
+    Register.Result read(String key);
 
     /// A number that is equal if two members have the same data, and almost always differs
     /// otherwise.

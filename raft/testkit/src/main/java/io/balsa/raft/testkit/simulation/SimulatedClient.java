@@ -7,7 +7,7 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.History;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.RegisterActionGenerator;
 import io.balsa.raft.testkit.property.LocalReadsAreMonotonic;
 import io.balsa.raft.testkit.property.ReadsSeeAcknowledgedWrites;
@@ -41,7 +41,7 @@ final class SimulatedClient<R> {
     /// Shared by all clients.
     record Desk(
             SimulatedTime time,
-            History<Action, Answer> history,
+            History<Action, Result> history,
             ReadsSeeAcknowledgedWrites reads,
             LocalReadsAreMonotonic localReads) {}
 
@@ -205,7 +205,7 @@ final class SimulatedClient<R> {
     private void onAnswer(
             Request request,
             SimulatedRuntime process,
-            @Nullable Answer answer,
+            @Nullable Result answer,
             @Nullable Throwable failure) {
         if (!process.isAlive()) {
             return;
@@ -225,13 +225,13 @@ final class SimulatedClient<R> {
         }
     }
 
-    private void answered(Request request, Answer answer) {
+    private void answered(Request request, Result answer) {
         request.end(
                 "answered",
                 true,
                 () -> {
                     desk.history().end(request.entry, answer, desk.time().now());
-                    if (answer instanceof Answer.Value(var value)) {
+                    if (answer instanceof Result.Value(var value)) {
                         seen.put(request.key, value);
                     }
                 });

@@ -7,7 +7,7 @@ import io.balsa.raft.testkit.history.History;
 import io.balsa.raft.testkit.history.LinearizabilityChecker;
 import io.balsa.raft.testkit.history.Register;
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.history.Verdict;
 import io.balsa.raft.testkit.property.ChangesAreMadeOnce;
 import io.balsa.raft.testkit.property.CommittedStays;
@@ -52,7 +52,7 @@ public final class Simulation<R> {
     private final SimulatedTime time = new SimulatedTime();
     private final Trace trace;
     private final Coverage coverage = new Coverage();
-    private final History<Action, Answer> history = new History<>();
+    private final History<Action, Result> history = new History<>();
     private final DurabilityOfAcknowledgedWrites durability;
     private final SimulatedService<R> service;
     private final SimulatedGroup<R> group;

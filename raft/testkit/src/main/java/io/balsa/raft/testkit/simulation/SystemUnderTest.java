@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.simulation;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.SegmentedLog;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -56,7 +56,7 @@ public record SystemUnderTest<R>(
     }
 
     /// Balsa with a map of registers as the state machine.
-    public static SystemUnderTest<Answer> registers() {
+    public static SystemUnderTest<Result> registers() {
         return of(RegisterMap::new);
     }
 }

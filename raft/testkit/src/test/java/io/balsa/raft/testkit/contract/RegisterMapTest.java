@@ -1,14 +1,14 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.RegisterMap;
 
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
 /// Checks the state machine of the simulator against the contract of all others.
-class RegisterMapTest extends StateMachineContract<Answer, RegisterMap> {
+class RegisterMapTest extends StateMachineContract<Result, RegisterMap> {
     @Override
     protected RegisterMap create() {
         return new RegisterMap();

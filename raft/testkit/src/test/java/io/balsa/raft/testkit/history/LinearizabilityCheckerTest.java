@@ -3,7 +3,7 @@ package io.balsa.raft.testkit.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Answer;
+import io.balsa.raft.testkit.history.Register.Result;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 class LinearizabilityCheckerTest {
     private static final long STEPS_MAX = 1_000_000;
 
-    private final List<RecordedOperation<Action, Answer>> operations = new ArrayList<>();
+    private final List<RecordedOperation<Action, Result>> operations = new ArrayList<>();
 
     @Test
     void acceptsTheEmptyHistory() {
@@ -110,7 +110,7 @@ class LinearizabilityCheckerTest {
     void refusesAnOpenWriteThatHappensTwice() {
         open(1, new Action.Put("a"), 0);
         get(2, "a", 1, 2);
-        ended(2, new Action.Delete(), new Answer.Deleted(true), 3, 4);
+        ended(2, new Action.Delete(), new Result.Deleted(true), 3, 4);
         get(2, "a", 5, 6);
 
         assertThat(verdict()).isInstanceOf(Verdict.NotLinearizable.class);
@@ -119,8 +119,8 @@ class LinearizabilityCheckerTest {
     /// 1: ├ cas – → a: yes ┤ 2: ├ cas – → b: yes ┤
     @Test
     void refusesTwoWinnersOfOneComparison() {
-        ended(1, new Action.CompareAndSet(null, "a"), new Answer.Compared(true), 0, 10);
-        ended(2, new Action.CompareAndSet(null, "b"), new Answer.Compared(true), 0, 10);
+        ended(1, new Action.CompareAndSet(null, "a"), new Result.Compared(true), 0, 10);
+        ended(2, new Action.CompareAndSet(null, "b"), new Result.Compared(true), 0, 10);
 
         assertThat(verdict()).isInstanceOf(Verdict.NotLinearizable.class);
     }
@@ -128,9 +128,9 @@ class LinearizabilityCheckerTest {
     /// 1: ├ cas – → a: yes ┤ 2: ├ cas a → b: yes ┤ 3: ├ cas b → c: no ┤
     @Test
     void findsTheOrderThatExplainsAllComparisons() {
-        ended(3, new Action.CompareAndSet("b", "c"), new Answer.Compared(false), 0, 10);
-        ended(2, new Action.CompareAndSet("a", "b"), new Answer.Compared(true), 0, 10);
-        ended(1, new Action.CompareAndSet(null, "a"), new Answer.Compared(true), 0, 10);
+        ended(3, new Action.CompareAndSet("b", "c"), new Result.Compared(false), 0, 10);
+        ended(2, new Action.CompareAndSet("a", "b"), new Result.Compared(true), 0, 10);
+        ended(1, new Action.CompareAndSet(null, "a"), new Result.Compared(true), 0, 10);
 
         assertThat(verdict()).isInstanceOf(Verdict.Linearizable.class);
     }
@@ -138,9 +138,9 @@ class LinearizabilityCheckerTest {
     @Test
     void judgesKeysOneByOneAndNamesTheBadOne() {
         operations.add(
-                new RecordedOperation<>(1, "x", new Action.Put("a"), 0, 1, new Answer.Done()));
+                new RecordedOperation<>(1, "x", new Action.Put("a"), 0, 1, new Result.Done()));
         operations.add(
-                new RecordedOperation<>(1, "y", new Action.Get(), 2, 3, new Answer.Value("a")));
+                new RecordedOperation<>(1, "y", new Action.Get(), 2, 3, new Result.Value("a")));
 
         assertThat(verdict())
                 .isInstanceOfSatisfying(
@@ -224,14 +224,14 @@ class LinearizabilityCheckerTest {
     }
 
     private void put(int client, String value, long invoked, long returned) {
-        ended(client, new Action.Put(value), new Answer.Done(), invoked, returned);
+        ended(client, new Action.Put(value), new Result.Done(), invoked, returned);
     }
 
     private void get(int client, @Nullable String seen, long invoked, long returned) {
-        ended(client, new Action.Get(), new Answer.Value(seen), invoked, returned);
+        ended(client, new Action.Get(), new Result.Value(seen), invoked, returned);
     }
 
-    private void ended(int client, Action action, Answer answer, long invoked, long returned) {
+    private void ended(int client, Action action, Result answer, long invoked, long returned) {
         operations.add(new RecordedOperation<>(client, "k", action, invoked, returned, answer));
     }
 
