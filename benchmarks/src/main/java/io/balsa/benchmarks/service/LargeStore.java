@@ -1,14 +1,14 @@
 package io.balsa.benchmarks.service;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command.Compact;
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.command.CommandFormat;
-import io.balsa.kv.store.mvcc.MemoryStore;
-import io.balsa.kv.store.rocksdb.RocksPairs;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.Compact;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.storage.MemoryStore;
+import io.balsa.kv.store.storage.rocksdb.RocksPairs;
 import io.balsa.raft.core.EntryId;
 
 import org.HdrHistogram.Histogram;

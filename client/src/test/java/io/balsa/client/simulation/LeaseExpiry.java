@@ -1,9 +1,9 @@
 package io.balsa.client.simulation;
 
-import io.balsa.kv.store.Command.CheckpointLeases;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.LeaseClock;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.raft.node.RequestOptions;
 import io.balsa.raft.testkit.simulation.SimulatedService.Member;
 import io.balsa.raft.testkit.world.SimulatedTime;

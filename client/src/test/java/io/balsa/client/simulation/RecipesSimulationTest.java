@@ -3,7 +3,7 @@ package io.balsa.client.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.simulation.Seeds;
 import io.balsa.raft.testkit.simulation.Simulation;

@@ -5,11 +5,11 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.KeyValue;
 import io.balsa.client.recipes.CachedPrefix;
 import io.balsa.client.recipes.Settings;
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.testkit.checker.Violation;
 
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class SharedKeys {
         }
     }
 
-    private static KeyValue ofClient(io.balsa.kv.store.KeyValue pair) {
+    private static KeyValue ofClient(io.balsa.kv.store.model.KeyValue pair) {
         return new KeyValue(
                 ByteString.copyFrom(pair.key().array()),
                 ByteString.copyFrom(pair.value().array()),

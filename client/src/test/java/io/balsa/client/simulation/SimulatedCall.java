@@ -1,7 +1,7 @@
 package io.balsa.client.simulation;
 
-import io.balsa.kv.store.CompactedRevisionException;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;

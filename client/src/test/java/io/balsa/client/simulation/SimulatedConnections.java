@@ -1,6 +1,6 @@
 package io.balsa.client.simulation;
 
-import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.raft.testkit.simulation.SimulatedService.Member;
 import io.balsa.raft.testkit.simulation.SimulatedService.World;
 import io.balsa.raft.testkit.world.Delay;

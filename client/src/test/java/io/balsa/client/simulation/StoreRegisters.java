@@ -1,17 +1,17 @@
 package io.balsa.client.simulation;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.TxnResult;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateView;
@@ -63,7 +63,7 @@ final class StoreRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public Result answer(Action action, KvResult result) {
+    public Result toResult(Action action, KvResult result) {
         return switch (result) {
             case PutResult _ -> new Result.Done();
             case DeleteResult delete -> new Result.Deleted(delete.deleted() > 0);

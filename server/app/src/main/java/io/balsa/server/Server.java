@@ -3,7 +3,7 @@ package io.balsa.server;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.kv.store.LazyResult;
+import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftNode;

@@ -2,12 +2,12 @@ package io.balsa.server;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation.Put;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.raft.core.EntryId;
 
 import java.io.ByteArrayOutputStream;

@@ -36,7 +36,7 @@ class SeamsTest {
     private static final String SPARE_FILE = "io.balsa.raft.log.disk.PreallocatedFile";
 
     /// Whoever restores a state waits for the thread of this class, so nothing depends on its pace.
-    private static final String RESTORATION = "io.balsa.kv.store.state.Pipeline";
+    private static final String RESTORATION = "io.balsa.kv.store.snapshot.Pipeline";
 
     @Test
     void onlyTheThreadsOfTheRuntimeReadClocksAndStartThreads() {

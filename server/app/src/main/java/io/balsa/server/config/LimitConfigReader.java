@@ -3,8 +3,8 @@ package io.balsa.server.config;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.kv.store.KvLimits;
-import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Limits;

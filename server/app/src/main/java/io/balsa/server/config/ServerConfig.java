@@ -1,6 +1,6 @@
 package io.balsa.server.config;
 
-import io.balsa.kv.store.KvLimits;
+import io.balsa.kv.store.model.KvLimits;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Timing;

@@ -2,7 +2,7 @@ package io.balsa.server.net;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -3,7 +3,7 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.LazyResult;
+import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.RaftNode;

@@ -3,11 +3,11 @@ package io.balsa.server.startup;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Membership;
@@ -133,7 +133,7 @@ public final class SnapshotRestore {
             throws StartException, IOException {
         try (var directory = DataDirectory.open(folder, ClusterId.of(config), config.node().id());
                 var parts = new OpenResources()) {
-            var store = StoreOpener.open(config, directory.folder(StoreOpener.FOLDER), parts);
+            var store = StoreOpener.open(config, directory.subdirectory(StoreOpener.FOLDER), parts);
             store.restore(content);
             write(store, config, directory, progress);
         } catch (UncheckedIOException failure) {

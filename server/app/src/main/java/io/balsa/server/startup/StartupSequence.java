@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.LazyResult;
-import io.balsa.kv.store.LeaseClock;
-import io.balsa.kv.store.command.RequestValidation;
+import io.balsa.kv.store.RequestValidation;
+import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;

@@ -1,7 +1,7 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.rocksdb.RocksPairs;
+import io.balsa.kv.store.storage.rocksdb.RocksPairs;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.rocksdb.RocksLibrary;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
 

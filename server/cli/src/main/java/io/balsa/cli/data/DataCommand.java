@@ -4,8 +4,8 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
-import io.balsa.kv.store.command.CommandReader;
-import io.balsa.kv.store.command.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader;
+import io.balsa.kv.store.codec.MalformedCommandException;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
@@ -137,7 +137,7 @@ public final class DataCommand {
                             for (var name : names) {
                                 var report = SegmentReport.of(segments, name);
                                 files.row(columns(report));
-                                report.damage()
+                                report.corruption()
                                         .forEach(
                                                 place -> places.append("damaged: " + place + "\n"));
                                 done.incrementAndGet();
@@ -157,11 +157,11 @@ public final class DataCommand {
                                 () -> SnapshotReport.of(disk));
         var text = new StringBuilder();
         for (var report : reports) {
-            if (report.damage().isEmpty()) {
+            if (report.corruption().isEmpty()) {
                 text.append("sound: ").append(report.file()).append('\n');
             }
             var state = report.isNeeded() ? "damaged: " : "damaged, but not needed any more: ";
-            report.damage().forEach(place -> text.append(state).append(place).append('\n'));
+            report.corruption().forEach(place -> text.append(state).append(place).append('\n'));
         }
         return text.toString();
     }
@@ -172,7 +172,7 @@ public final class DataCommand {
             "%,d".formatted(file.entries()),
             "" + file.firstIndex(),
             "" + file.lastIndex(),
-            file.damage().isEmpty() ? "sound" : "damaged"
+            file.corruption().isEmpty() ? "sound" : "damaged"
         };
     }
 
@@ -194,9 +194,9 @@ public final class DataCommand {
                     stores.log().recovery().ballot().unproven(),
                     null);
         } catch (CorruptLogException damaged) {
-            return Verdict.damaged(damaged.damage());
+            return Verdict.damaged(damaged.corruption());
         } catch (CorruptSnapshotException damaged) {
-            return Verdict.damaged(damaged.damage());
+            return Verdict.damaged(damaged.corruption());
         }
     }
 

@@ -1,6 +1,8 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.KeyValue;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,18 +1,21 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.Compare.Relation.EQUAL;
-import static io.balsa.kv.store.Compare.Relation.GREATER;
-import static io.balsa.kv.store.Compare.Relation.LESS;
-import static io.balsa.kv.store.Compare.Relation.NOT_EQUAL;
+import static io.balsa.kv.store.model.Compare.Relation.EQUAL;
+import static io.balsa.kv.store.model.Compare.Relation.GREATER;
+import static io.balsa.kv.store.model.Compare.Relation.LESS;
+import static io.balsa.kv.store.model.Compare.Relation.NOT_EQUAL;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Compare.Attribute;
-import io.balsa.kv.store.Compare.OfNumber;
-import io.balsa.kv.store.Compare.OfValue;
-import io.balsa.kv.store.Compare.Relation;
-import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.Attribute;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.OfValue;
+import io.balsa.kv.store.model.Compare.Relation;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation.Txn;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

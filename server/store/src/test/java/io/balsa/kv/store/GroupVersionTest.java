@@ -3,12 +3,14 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.store.Command.RaiseVersion;
-import io.balsa.kv.store.Command.RefusePuts;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Problem;
 
 import org.junit.jupiter.api.Test;
 

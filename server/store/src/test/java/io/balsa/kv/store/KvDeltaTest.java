@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.Command.Compact;
-import io.balsa.kv.store.Command.RaiseVersion;
-import io.balsa.kv.store.command.CommandFormat;
-import io.balsa.kv.store.state.StateMerger;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.Compact;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.snapshot.StateMerger;
 
 import org.junit.jupiter.api.Test;
 

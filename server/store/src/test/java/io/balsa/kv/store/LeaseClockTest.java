@@ -2,7 +2,9 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Command.Remaining;
+import io.balsa.kv.store.command.Command.Remaining;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.lease.LeaseClock;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

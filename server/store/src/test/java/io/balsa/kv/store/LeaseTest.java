@@ -2,16 +2,26 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Command.CheckpointLeases;
-import io.balsa.kv.store.Command.GrantLease;
-import io.balsa.kv.store.Command.Remaining;
-import io.balsa.kv.store.Command.RenewLeases;
-import io.balsa.kv.store.Command.RevokeLease;
-import io.balsa.kv.store.KvResult.LeaseResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.Remaining;
+import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.lease.LeaseListener;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

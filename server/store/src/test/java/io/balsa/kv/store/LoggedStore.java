@@ -1,11 +1,19 @@
 package io.balsa.kv.store;
 
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.raft.core.EntryId;
 
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,14 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Command.OnBehalfOf;
-import io.balsa.kv.store.Command.RaiseVersion;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.command.CommandReader;
-import io.balsa.kv.store.command.MalformedCommandException;
+import io.balsa.kv.store.codec.CommandReader;
+import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 

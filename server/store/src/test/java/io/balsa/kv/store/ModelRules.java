@@ -1,8 +1,12 @@
 package io.balsa.kv.store;
 
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
 
 import org.jspecify.annotations.Nullable;
 

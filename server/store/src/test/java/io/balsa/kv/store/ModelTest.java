@@ -2,7 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -2,8 +2,12 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.Operation.Put;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Problem;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,18 +2,23 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Command.GrantLease;
-import io.balsa.kv.store.Command.RevokeLease;
-import io.balsa.kv.store.Command.SetQuota;
-import io.balsa.kv.store.KvResult.CompactResult;
-import io.balsa.kv.store.KvResult.LeaseResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult.CompactResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionSerial;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

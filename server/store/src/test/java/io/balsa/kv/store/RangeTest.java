@@ -1,18 +1,25 @@
 package io.balsa.kv.store;
 
-import static io.balsa.kv.store.RangeQuery.Order.ASCENDING;
-import static io.balsa.kv.store.RangeQuery.Order.DESCENDING;
-import static io.balsa.kv.store.RangeQuery.Order.NONE;
+import static io.balsa.kv.store.model.RangeQuery.Order.ASCENDING;
+import static io.balsa.kv.store.model.RangeQuery.Order.DESCENDING;
+import static io.balsa.kv.store.model.RangeQuery.Order.NONE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.RangeQuery.Projection;
-import io.balsa.kv.store.RangeQuery.RevisionFilter;
-import io.balsa.kv.store.RangeQuery.SortBy;
-import io.balsa.kv.store.RangeQuery.Span;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.Projection;
+import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
+import io.balsa.kv.store.model.RangeQuery.SortBy;
+import io.balsa.kv.store.model.RangeQuery.Span;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.command.CommandFormat;
-import io.balsa.kv.store.rocksdb.RocksPairs;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.storage.rocksdb.RocksPairs;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;

@@ -2,14 +2,22 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

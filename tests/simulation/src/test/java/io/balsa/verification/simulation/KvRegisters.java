@@ -1,13 +1,13 @@
 package io.balsa.verification.simulation;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
@@ -78,7 +78,7 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
     }
 
     @Override
-    public Result answer(Action action, KvResult result) {
+    public Result toResult(Action action, KvResult result) {
         return switch (result) {
             case KvResult.PutResult _ -> new Result.Done();
             case KvResult.DeleteResult(_, var deleted, _) -> new Result.Deleted(deleted > 0);

@@ -3,9 +3,9 @@ package io.balsa.verification.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.balsa.kv.store.KvResult;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.SessionLimits;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.simulation.Seeds;

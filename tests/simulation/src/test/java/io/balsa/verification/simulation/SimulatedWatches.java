@@ -1,8 +1,8 @@
 package io.balsa.verification.simulation;
 
-import io.balsa.kv.store.CompactedRevisionException;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.RevisionChanges;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.SimulatedService;
 

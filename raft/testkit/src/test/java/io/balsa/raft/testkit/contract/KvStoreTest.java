@@ -2,15 +2,15 @@ package io.balsa.raft.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.LazyResult;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.SessionLimits;
-import io.balsa.kv.store.SessionSerial;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial;
 
 import org.jspecify.annotations.Nullable;
 

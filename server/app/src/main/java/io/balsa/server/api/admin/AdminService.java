@@ -2,8 +2,8 @@ package io.balsa.server.api.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.auth.AuthChange;
+import io.balsa.kv.store.command.Command;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;

@@ -2,10 +2,10 @@ package io.balsa.server.api.admin;
 
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.etcd.SessionHeader;
 import io.balsa.server.service.store.WriteNumber;

@@ -2,10 +2,10 @@ package io.balsa.server.api.admin;
 
 import static io.balsa.server.service.codec.ByteStrings.string;
 
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.server.service.store.StoreAnswer;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;

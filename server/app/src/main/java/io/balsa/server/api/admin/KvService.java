@@ -1,6 +1,6 @@
 package io.balsa.server.api.admin;
 
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.pipeline.Pipeline;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.admin;
 
-import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;

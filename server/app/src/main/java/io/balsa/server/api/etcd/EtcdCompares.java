@@ -2,11 +2,11 @@ package io.balsa.server.api.etcd;
 
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.Compare.Attribute;
-import io.balsa.kv.store.Compare.OfNumber;
-import io.balsa.kv.store.Compare.OfValue;
-import io.balsa.kv.store.Compare.Relation;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.Attribute;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.OfValue;
+import io.balsa.kv.store.model.Compare.Relation;
 import io.grpc.Status;
 import io.grpc.StatusException;
 

@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.service.lock.LockFailure;
 import io.balsa.server.service.request.FailureCauses;

@@ -2,10 +2,10 @@ package io.balsa.server.api.etcd;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.admission.Work;

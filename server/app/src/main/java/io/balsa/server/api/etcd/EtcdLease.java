@@ -3,7 +3,7 @@ package io.balsa.server.api.etcd;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;

@@ -2,7 +2,7 @@ package io.balsa.server.api.etcd;
 
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lock.Locks;

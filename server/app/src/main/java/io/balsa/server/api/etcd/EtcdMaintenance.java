@@ -3,10 +3,10 @@ package io.balsa.server.api.etcd;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.kv.store.Command.RefusePuts;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.DiskFullException;

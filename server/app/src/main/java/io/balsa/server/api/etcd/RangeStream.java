@@ -1,11 +1,11 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.request.RequestFailure;

@@ -3,7 +3,7 @@ package io.balsa.server.api.etcd;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.store.WriteNumber;
 import io.balsa.wire.v1.Once;

@@ -2,8 +2,8 @@ package io.balsa.server.api.etcd;
 
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.api.binding.EncodedRequest;
 import io.balsa.server.net.MessageBatches;
 import io.balsa.server.service.pipeline.AuditEvent;

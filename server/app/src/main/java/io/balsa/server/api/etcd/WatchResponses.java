@@ -2,7 +2,7 @@ package io.balsa.server.api.etcd;
 
 import com.google.protobuf.CodedOutputStream;
 
-import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.model.KeyChange;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchEvent;

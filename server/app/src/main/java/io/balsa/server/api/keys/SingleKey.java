@@ -1,10 +1,10 @@
 package io.balsa.server.api.keys;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;

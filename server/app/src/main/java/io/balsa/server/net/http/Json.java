@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

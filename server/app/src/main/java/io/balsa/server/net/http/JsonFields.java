@@ -3,7 +3,7 @@ package io.balsa.server.net.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.server.service.auth;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.command.Command;
 import io.balsa.server.service.admission.Claimant;
 import io.balsa.server.service.store.ReplicatedStore;
 

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.auth0.jwt.JWT;
 import com.auth0.jwt.algorithms.Algorithm;
 
-import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.User;
+import io.balsa.kv.store.model.Bytes;
 
 import org.jspecify.annotations.Nullable;
 

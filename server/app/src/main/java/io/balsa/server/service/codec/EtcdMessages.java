@@ -2,8 +2,8 @@ package io.balsa.server.service.codec;
 
 import static io.balsa.server.service.codec.ByteStrings.string;
 
-import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.auth.Permission;
+import io.balsa.kv.store.model.KeyValue;
 
 /// Converts the store's values to the protobuf messages that etcd's API and snapshot format share.
 public final class EtcdMessages {

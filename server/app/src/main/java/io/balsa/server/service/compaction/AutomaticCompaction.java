@@ -2,8 +2,8 @@ package io.balsa.server.service.compaction;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.command.Command;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.compaction.CompactionPolicy.Extent;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;

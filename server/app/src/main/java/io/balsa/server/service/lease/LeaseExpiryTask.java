@@ -2,8 +2,8 @@ package io.balsa.server.service.lease;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.kv.store.Command.CheckpointLeases;
-import io.balsa.kv.store.LeaseClock;
+import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.concurrent.ScheduledExecutorService;

@@ -3,11 +3,11 @@ package io.balsa.server.service.lease;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.kv.store.Command.RenewLeases;
-import io.balsa.kv.store.KvResult.LeaseResult;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.RequestFailure;

@@ -1,7 +1,7 @@
 package io.balsa.server.service.lock;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.service.lock.ClientElections.Leader;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.FailureCategory;

@@ -1,6 +1,6 @@
 package io.balsa.server.service.lock;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 
 import java.util.Arrays;
 

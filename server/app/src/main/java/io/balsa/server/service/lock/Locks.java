@@ -3,12 +3,12 @@ package io.balsa.server.service.lock;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Txn;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.AuditEvent;

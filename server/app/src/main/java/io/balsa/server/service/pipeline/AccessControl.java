@@ -1,9 +1,9 @@
 package io.balsa.server.service.pipeline;
 
-import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.AuthState;
-import io.balsa.kv.store.auth.Authorization;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Authorization;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Identity;

@@ -2,12 +2,12 @@ package io.balsa.server.service.pipeline;
 
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 
 import java.util.Arrays;
 import java.util.List;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.auth.Authorization;
+import io.balsa.kv.store.command.Authorization;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.admission.Budgets;
 import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.request.FailureCauses;

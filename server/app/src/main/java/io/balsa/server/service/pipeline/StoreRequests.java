@@ -2,17 +2,17 @@ package io.balsa.server.service.pipeline;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.SessionSerial;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.RequestValidation;
+import io.balsa.kv.store.SizeViolation;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.CommandRules;
-import io.balsa.kv.store.command.RequestValidation;
-import io.balsa.kv.store.command.SizeViolation;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.request.RequestFailure;

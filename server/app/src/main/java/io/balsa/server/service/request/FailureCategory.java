@@ -1,6 +1,6 @@
 package io.balsa.server.service.request;
 
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.Problem;
 
 /// The kinds of failures that clients must tell apart. Each API has one error code for each.
 public enum FailureCategory {

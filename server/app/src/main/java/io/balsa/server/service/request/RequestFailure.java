@@ -1,7 +1,7 @@
 package io.balsa.server.service.request;
 
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.command.SizeViolation;
+import io.balsa.kv.store.SizeViolation;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.RaftException;

@@ -1,10 +1,10 @@
 package io.balsa.server.service.request;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.auth.Authorization;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Authorization;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.balsa.server.service.store;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command;
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Lease;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;

@@ -3,11 +3,11 @@ package io.balsa.server.service.store;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.kv.store.Command;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.Caller;
 import io.balsa.server.service.request.RequestFailure;

@@ -1,7 +1,7 @@
 package io.balsa.server.service.store;
 
-import io.balsa.kv.store.Command.RaiseVersion;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.FailureCategory;

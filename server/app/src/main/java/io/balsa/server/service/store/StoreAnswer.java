@@ -1,16 +1,16 @@
 package io.balsa.server.service.store;
 
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.AuthResult;
-import io.balsa.kv.store.KvResult.CompactResult;
-import io.balsa.kv.store.KvResult.DeleteResult;
-import io.balsa.kv.store.KvResult.LeaseResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.KvResult.SettingResult;
-import io.balsa.kv.store.KvResult.TxnResult;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.AuthResult;
+import io.balsa.kv.store.model.KvResult.CompactResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.SettingResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.request.RequestFailure;
 

@@ -3,8 +3,8 @@ package io.balsa.server.service.store;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.kv.store.Command.SetQuota;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.raft.node.Consistency;
 
 import java.util.concurrent.ScheduledExecutorService;

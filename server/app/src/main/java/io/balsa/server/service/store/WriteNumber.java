@@ -1,6 +1,6 @@
 package io.balsa.server.service.store;
 
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.model.SessionSerial;
 
 /// How a client has numbered a write, so that it is applied once however often it is sent.
 ///

@@ -1,6 +1,6 @@
 package io.balsa.server.service.store;
 
-import io.balsa.kv.store.command.TraceContext;
+import io.balsa.kv.store.codec.TraceContext;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import java.util.IdentityHashMap;

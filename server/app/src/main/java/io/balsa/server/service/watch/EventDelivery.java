@@ -2,8 +2,8 @@ package io.balsa.server.service.watch;
 
 import static io.balsa.server.service.watch.Jobs.once;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.RevisionChanges;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package io.balsa.server.service.watch;
 
 import static io.balsa.server.service.watch.Jobs.once;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.CompactedRevisionException;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 import io.balsa.server.service.watch.Watcher.State;
 

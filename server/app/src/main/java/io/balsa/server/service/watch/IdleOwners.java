@@ -1,9 +1,9 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.CompactedRevisionException;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;

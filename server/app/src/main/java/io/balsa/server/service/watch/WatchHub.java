@@ -1,9 +1,9 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.watch.Jobs.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 

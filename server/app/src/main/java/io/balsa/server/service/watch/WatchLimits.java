@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.model.WorkLimits;
 
 import java.util.concurrent.TimeUnit;
 

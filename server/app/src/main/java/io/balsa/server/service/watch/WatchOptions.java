@@ -1,7 +1,7 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
 
 /// What a client asked for when it created a watch.
 ///

@@ -2,8 +2,8 @@ package io.balsa.server.service.watch;
 
 import static io.balsa.server.service.watch.Jobs.once;
 
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.watch.Jobs.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 

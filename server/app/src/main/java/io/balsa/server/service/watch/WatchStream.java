@@ -2,8 +2,8 @@ package io.balsa.server.service.watch;
 
 import static io.balsa.server.service.watch.Jobs.once;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.watch.Jobs.Job;
 import io.balsa.server.service.watch.Watcher.State;
 

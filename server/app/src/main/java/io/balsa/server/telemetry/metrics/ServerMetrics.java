@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.KvStore.Extent;
-import io.balsa.kv.store.LazyResult;
+import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotChain;
 import io.balsa.raft.micrometer.RaftMeters;

@@ -1,7 +1,7 @@
 package io.balsa.server.telemetry.tracing;
 
-import io.balsa.kv.store.command.CommandFormat;
-import io.balsa.kv.store.command.TraceContext;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.codec.TraceContext;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;

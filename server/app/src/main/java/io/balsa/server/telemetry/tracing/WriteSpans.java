@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.tracing;
 
-import io.balsa.kv.store.command.TraceContext;
+import io.balsa.kv.store.codec.TraceContext;
 import io.balsa.server.service.store.WriteTracer;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;

@@ -2,7 +2,7 @@ package io.balsa.server.api.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.Problem;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

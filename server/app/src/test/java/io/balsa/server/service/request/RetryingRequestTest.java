@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.Problem;
+import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;

@@ -2,9 +2,9 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.RevisionChanges;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 
 import java.util.ArrayList;
 import java.util.List;

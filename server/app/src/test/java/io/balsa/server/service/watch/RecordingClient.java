@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.KeyChange;
+import io.balsa.kv.store.model.KeyChange;
 
 import java.util.ArrayList;
 import java.util.HashMap;

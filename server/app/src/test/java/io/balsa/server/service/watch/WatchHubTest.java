@@ -2,12 +2,12 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RevisionChanges;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.TestMembers;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 

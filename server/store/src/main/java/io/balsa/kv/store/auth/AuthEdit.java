@@ -1,7 +1,5 @@
 package io.balsa.kv.store.auth;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Problem;
 import io.balsa.kv.store.auth.AuthChange.AddRole;
 import io.balsa.kv.store.auth.AuthChange.AddUser;
 import io.balsa.kv.store.auth.AuthChange.ChangePassword;
@@ -15,6 +13,8 @@ import io.balsa.kv.store.auth.AuthChange.InitTokenKey;
 import io.balsa.kv.store.auth.AuthChange.RevokePermission;
 import io.balsa.kv.store.auth.AuthChange.RevokeRole;
 import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Problem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.kv.store.auth;
 
 import static java.util.Collections.unmodifiableSortedMap;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 
 import org.jspecify.annotations.Nullable;
 

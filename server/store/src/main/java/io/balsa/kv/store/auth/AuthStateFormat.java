@@ -2,9 +2,9 @@ package io.balsa.kv.store.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
 import io.balsa.kv.store.auth.Permission.Access;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

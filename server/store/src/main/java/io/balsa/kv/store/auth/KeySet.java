@@ -1,7 +1,7 @@
 package io.balsa.kv.store.auth;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
 
 import org.jspecify.annotations.Nullable;
 

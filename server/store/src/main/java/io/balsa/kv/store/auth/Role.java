@@ -1,6 +1,6 @@
 package io.balsa.kv.store.auth;
 
-import io.balsa.kv.store.KeyRange;
+import io.balsa.kv.store.model.KeyRange;
 
 import java.util.Comparator;
 import java.util.List;

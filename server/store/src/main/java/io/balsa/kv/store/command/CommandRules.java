@@ -1,14 +1,15 @@
 package io.balsa.kv.store.command;
 
-import io.balsa.kv.store.Bytes;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RangeQuery;
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.balsa.kv.store.command;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Operation.DeleteRange;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Operation.Txn;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.RangeQuery;
 
 import java.util.ArrayList;
 import java.util.List;

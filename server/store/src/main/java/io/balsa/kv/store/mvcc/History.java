@@ -1,8 +1,8 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
 
 import java.util.Arrays;
 

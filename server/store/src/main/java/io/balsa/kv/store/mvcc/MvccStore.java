@@ -2,14 +2,15 @@ package io.balsa.kv.store.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyChange;
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.Lease;
-import io.balsa.kv.store.RevisionChanges;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.lease.LeaseTable;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.storage.OrderedStore;
 
 import org.jspecify.annotations.Nullable;
 

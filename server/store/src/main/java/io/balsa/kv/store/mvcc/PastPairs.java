@@ -1,9 +1,11 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.mvcc.OrderedPairs.Visitor;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.storage.LatestPairs;
+import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedPairs.Visitor;
 
 import org.jspecify.annotations.Nullable;
 

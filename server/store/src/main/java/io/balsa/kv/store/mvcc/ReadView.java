@@ -1,7 +1,9 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.storage.LatestPairs;
+import io.balsa.kv.store.storage.OrderedPairs;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.KeyChangeLog;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 

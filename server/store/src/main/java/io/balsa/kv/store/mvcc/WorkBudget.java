@@ -1,8 +1,8 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.WorkLimits;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.WorkLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.balsa.kv.store.session;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.SessionSerial;
-import io.balsa.kv.store.mvcc.StateHash;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.session.SessionState.Evicted;
 import io.balsa.kv.store.session.SessionState.Writes;
 

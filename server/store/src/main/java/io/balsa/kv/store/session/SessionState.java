@@ -1,7 +1,7 @@
 package io.balsa.kv.store.session;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KvResult;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package io.balsa.kv.store.session;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command.Execute;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.Rejected;
-import io.balsa.kv.store.LazyResult;
-import io.balsa.kv.store.SessionLimits;
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.CommandRules;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.mvcc.StateChecksum;
 
 import java.util.Comparator;

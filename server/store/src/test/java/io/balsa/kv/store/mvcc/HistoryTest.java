@@ -2,9 +2,9 @@ package io.balsa.kv.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

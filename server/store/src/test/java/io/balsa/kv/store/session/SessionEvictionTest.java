@@ -2,24 +2,24 @@ package io.balsa.kv.store.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.Command;
-import io.balsa.kv.store.Command.ChangeAuth;
-import io.balsa.kv.store.Command.Execute;
-import io.balsa.kv.store.Command.OnBehalfOf;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.LoggedStore;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.SessionLimits;
-import io.balsa.kv.store.SessionSerial;
-import io.balsa.kv.store.WorkLimits;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.kv.store.command.CommandFormat;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.WorkLimits;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,14 +2,14 @@ package io.balsa.kv.store.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.Rejected;
 import io.balsa.kv.store.LoggedStore;
-import io.balsa.kv.store.Operation.Put;
-import io.balsa.kv.store.Problem;
-import io.balsa.kv.store.SessionLimits;
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.SessionSerial;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package io.balsa.server.api.compat.failover;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;

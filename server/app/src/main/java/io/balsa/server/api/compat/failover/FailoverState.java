@@ -3,10 +3,10 @@ package io.balsa.server.api.compat.failover;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult.RangeResult;
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;

@@ -1,9 +1,9 @@
 package io.balsa.server.api.compat.failover;
 
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.PutResult;
-import io.balsa.kv.store.Operation;
-import io.balsa.kv.store.SessionSerial;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;

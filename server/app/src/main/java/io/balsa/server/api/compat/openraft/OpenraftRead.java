@@ -2,12 +2,12 @@ package io.balsa.server.api.compat.openraft;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyRange;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.RangeResult;
-import io.balsa.kv.store.RangeQuery;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;

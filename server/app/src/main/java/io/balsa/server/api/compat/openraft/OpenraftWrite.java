@@ -2,10 +2,10 @@ package io.balsa.server.api.compat.openraft;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.balsa.kv.store.Compare;
-import io.balsa.kv.store.KvResult;
-import io.balsa.kv.store.KvResult.TxnResult;
-import io.balsa.kv.store.Operation;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;

@@ -13,7 +13,7 @@ import static io.balsa.server.service.backup.snapshot.BoltFormat.PAGE_BYTES;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.balsa.kv.store.Bytes;
+import io.balsa.kv.store.model.Bytes;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,8 +2,8 @@ package io.balsa.server.service.backup.snapshot;
 
 import static java.util.Comparator.comparingLong;
 
-import io.balsa.kv.store.KeyValue;
 import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
 import io.balsa.server.service.codec.EtcdMessages;
 

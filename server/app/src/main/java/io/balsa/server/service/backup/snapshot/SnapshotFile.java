@@ -7,11 +7,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.CodedInputStream;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyValue;
-import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.codec.Sha256;
 

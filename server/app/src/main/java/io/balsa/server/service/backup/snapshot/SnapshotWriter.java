@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.CodedOutputStream;
 
-import io.balsa.kv.store.Lease;
 import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.lease.Lease;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;

@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.DiskFullException;
 
 import org.jspecify.annotations.Nullable;

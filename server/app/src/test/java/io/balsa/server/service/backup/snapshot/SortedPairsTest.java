@@ -3,8 +3,8 @@ package io.balsa.server.service.backup.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.store.Bytes;
-import io.balsa.kv.store.KeyValue;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.DiskFullException;
 
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,110 @@
+package io.balsa.kv.store;
+
+import io.balsa.kv.store.SizeViolation.Part;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.CommandRules;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks commands and queries before they are carried out. A command with a problem never enters
+/// the log.
+///
+/// Problems that depend on the store's content ([Problem#KEY_NOT_FOUND], revisions, sessions)
+/// appear when the command is applied, as [KvResult.Rejected].
+public record RequestValidation(KvLimits limits) {
+    public static final RequestValidation DEFAULT = new RequestValidation(KvLimits.DEFAULT);
+
+    /// What is wrong with a command or its session, if anything.
+    public Optional<Problem> problem(Operation command, @Nullable SessionSerial sessionSerial) {
+        var problem = CommandRules.problem(command, limits.operationsMax());
+        if (problem == null && hasTooManyParts(command)) {
+            problem = Problem.TOO_MANY_OPERATIONS;
+        }
+        if (problem == null && sessionSerial != null) {
+            problem = CommandRules.problem(sessionSerial);
+        }
+        if (problem == null && sizeViolation(command, sessionSerial).isPresent()) {
+            problem = Problem.REQUEST_TOO_LARGE;
+        }
+        return Optional.ofNullable(problem);
+    }
+
+    /// What is wrong with a query or a read-only transaction, if anything.
+    public Optional<Problem> problem(Operation query) {
+        var problem = CommandRules.problem(query, limits.operationsMax());
+        if (problem == null && hasTooManyParts(query)) {
+            problem = Problem.TOO_MANY_OPERATIONS;
+        }
+        if (problem == null && sizeViolation(query).isPresent()) {
+            problem = Problem.REQUEST_TOO_LARGE;
+        }
+        return Optional.ofNullable(problem);
+    }
+
+    /// Nested transactions may have many small branches, but not more than this in total.
+    private boolean hasTooManyParts(Operation operation) {
+        return CommandRules.parts(operation)
+                > (long) CommandFormat.DEPTH_MAX * limits.operationsMax();
+    }
+
+    /// Why a command is too large, if it is.
+    public Optional<SizeViolation> sizeViolation(
+            Operation command, @Nullable SessionSerial sessionSerial) {
+        return sizeViolation(command)
+                .or(() ->
+                        over(
+                                Part.REQUEST,
+                                CommandFormat.size(command, sessionSerial),
+                                limits.requestBytesMax()));
+    }
+
+    /// Why a query is too large, if it is.
+    public Optional<SizeViolation> sizeViolation(Operation operation) {
+        return switch (operation) {
+            case Put(var key, var value, _, _) ->
+                    key(key).or(() -> value == null ? Optional.empty() : value(value));
+            case DeleteRange(var keys, _) -> keys(keys);
+            case RangeQuery query -> keys(query.keys());
+            case Txn txn ->
+                    Stream.of(
+                                    txn.compares().stream().map(compare -> keys(compare.keys())),
+                                    txn.success().stream().map(this::sizeViolation),
+                                    txn.failure().stream().map(this::sizeViolation))
+                            .flatMap(found -> found)
+                            .flatMap(Optional::stream)
+                            .findFirst();
+        };
+    }
+
+    private Optional<SizeViolation> keys(KeyRange keys) {
+        return key(keys.key()).or(() -> key(keys.end()));
+    }
+
+    private Optional<SizeViolation> key(Bytes key) {
+        return over(Part.KEY, key.size(), limits.keyBytesMax());
+    }
+
+    private Optional<SizeViolation> value(Bytes value) {
+        return over(Part.VALUE, value.size(), limits.valueBytesMax());
+    }
+
+    private static Optional<SizeViolation> over(Part part, long bytes, long bytesMax) {
+        return bytes > bytesMax
+                ? Optional.of(new SizeViolation(part, bytes, bytesMax))
+                : Optional.empty();
+    }
+}

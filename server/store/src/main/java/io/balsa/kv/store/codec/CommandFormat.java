@@ -1,0 +1,380 @@
+package io.balsa.kv.store.codec;
+
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.command.Command.Compact;
+import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.Attribute;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.OfValue;
+import io.balsa.kv.store.model.Compare.Relation;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.Order;
+import io.balsa.kv.store.model.RangeQuery.Projection;
+import io.balsa.kv.store.model.RangeQuery.SortBy;
+import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.WorkLimits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// The bytes of a command in the log and between members. The member that proposes a command
+/// encodes it, once.
+///
+///     command   = version:1 kind:1 trace? once? limits? body
+///                                                     kind + 0x80 says that there is a `once`,
+///                                                     kind + 0x40 that there is a `trace`,
+///                                                     kind + 0x20 that there are `limits`
+///     trace     = trace id:16 span id:8               where spans of the command belong
+///     once      = flags:1 session:bytes serial:number answeredBelow:number
+///                 [seenRevision:number]               flags + 2 says that it is there
+///     limits    = transactionKeysMax:number answerBytesMax:number
+///     compact   = revision:number                     without `once` and `limits`
+///     grant     = id:number ttlMillis:number          this and the next ones likewise
+///     revoke    = id:number
+///     renew     = count:number id:number…
+///     checkpoint = count:number (id:number renewals:number millis:number)…
+///     quota     = bytes:number
+///     refuse    = isRefusing:number                     1 or 0
+///     raise     = version:number                        at least 1
+///     auth      = change:1 text… (key:bytes end:bytes)?  see [AuthChangeFormat]; likewise
+///     user      = name:bytes passwordRevision:number kind:1 …
+///                                                     the command of a user, without `trace`
+///     cluster   = kind:1 …                            a command of the cluster itself, likewise
+///     put       = flags:1 key:bytes value:bytes? lease:number?
+///     delete    = flags:1 key:bytes end:bytes
+///     txn       = count:number compare… count:number operation… count:number operation…
+///     operation = kind:1 body
+///     range     = shape:2 key:bytes end:bytes revision:number
+///                 (min:number max:number)×2 limit:number
+///     compare   = target and relation:1 key:bytes end:bytes operand
+///     bytes     = length:number byte…
+///     number    = zigzag, then 7 bits to a byte, lowest first, no longer than needed
+///
+/// Every command has exactly one form, and every other string of bytes is refused: it has a problem
+/// rather than a meaning that members could differ in.
+///
+/// Version 1 is older than the store's history, and otherwise the same. It is still read, but no
+/// longer written.
+public final class CommandFormat {
+    /// How deep transactions may be nested, the outermost included. Part of the format.
+    public static final int DEPTH_MAX = 8;
+
+    static final int VERSION = 2;
+    static final int WITHOUT_HISTORY = 1;
+
+    static final int PUT = 1;
+    static final int DELETE = 2;
+    static final int TXN = 3;
+    static final int RANGE = 4;
+    static final int COMPACT = 5;
+    static final int GRANT_LEASE = 6;
+    static final int REVOKE_LEASE = 7;
+    static final int RENEW_LEASES = 8;
+    static final int CHECKPOINT_LEASES = 9;
+    static final int CHANGE_AUTH = 10;
+    static final int BY_USER = 11;
+    static final int SET_QUOTA = 12;
+    static final int REFUSE_PUTS = 13;
+    static final int RAISE_VERSION = 14;
+    static final int BY_CLUSTER = 15;
+    static final int WITH_ONCE = 0x80;
+    static final int WITH_TRACE = 0x40;
+    static final int WITH_LIMITS = 0x20;
+    static final int TRACE_BYTES = 3 * Long.BYTES;
+
+    static final int PREVIOUS = 1;
+    static final int KEEPS_VALUE = 2;
+    static final int KEEPS_LEASE = 4;
+    static final int HAS_LEASE = 8;
+    static final int OPENS = 1;
+    static final int WITH_SEEN_REVISION = 2;
+    static final int VALUE_TARGET = 15;
+
+    // The position in its list is the number of each constant.
+    static final List<Relation> RELATIONS =
+            List.of(Relation.EQUAL, Relation.GREATER, Relation.LESS, Relation.NOT_EQUAL);
+    static final List<Attribute> ATTRIBUTES =
+            List.of(
+                    Attribute.VERSION,
+                    Attribute.CREATE_REVISION,
+                    Attribute.MOD_REVISION,
+                    Attribute.LEASE);
+    static final List<SortBy> SORT_BY =
+            List.of(
+                    SortBy.KEY,
+                    SortBy.VERSION,
+                    SortBy.CREATE_REVISION,
+                    SortBy.MOD_REVISION,
+                    SortBy.VALUE);
+    static final List<Order> ORDERS = List.of(Order.NONE, Order.ASCENDING, Order.DESCENDING);
+    static final List<Projection> PROJECTIONS =
+            List.of(Projection.PAIRS, Projection.KEYS, Projection.COUNT);
+
+    private CommandFormat() {}
+
+    /// The bytes of a command, from position 0 to the limit.
+    public static ByteBuffer encode(Operation command, @Nullable SessionSerial sessionSerial) {
+        return encode(command, sessionSerial, WorkLimits.DEFAULT);
+    }
+
+    /// The bytes of a command, with its limits.
+    public static ByteBuffer encode(
+            Operation command, @Nullable SessionSerial sessionSerial, WorkLimits limits) {
+        return encode(new Execute(command, sessionSerial, limits));
+    }
+
+    /// The bytes of a command.
+    public static ByteBuffer encode(Command command) {
+        var writer = new CommandWriter.Counting();
+        write(writer, command);
+        var buffer = ByteBuffer.allocate(writer.bytes());
+        write(new CommandWriter.Writing(buffer), command);
+        return buffer.flip();
+    }
+
+    private static void write(CommandWriter writer, Command command) {
+        writer.octet(VERSION);
+        if (command instanceof OnBehalfOf(var principal, var wanted)) {
+            write(writer, principal);
+            writeBody(writer, wanted);
+        } else {
+            writeBody(writer, command);
+        }
+    }
+
+    private static void write(CommandWriter writer, Principal principal) {
+        switch (principal) {
+            case Principal.Anonymous _ -> {}
+            case Principal.Cluster _ -> writer.octet(BY_CLUSTER);
+            case Principal.User(var name, var passwordRevision) -> {
+                writer.octet(BY_USER);
+                writer.text(name);
+                writer.number(passwordRevision);
+            }
+        }
+    }
+
+    private static void writeBody(CommandWriter writer, Command command) {
+        switch (command) {
+            case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
+            case SetQuota(var bytes) -> writeNumber(writer, SET_QUOTA, bytes);
+            case RefusePuts(var isRefusing) -> writeNumber(writer, REFUSE_PUTS, isRefusing ? 1 : 0);
+            case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
+            case GrantLease(var id, var ttlMillis) -> {
+                writer.octet(GRANT_LEASE);
+                writer.number(id);
+                writer.number(ttlMillis);
+            }
+            case RevokeLease(var id) -> writeNumber(writer, REVOKE_LEASE, id);
+            case RenewLeases(var ids) -> {
+                writer.octet(RENEW_LEASES);
+                writer.number(ids.size());
+                ids.forEach(writer::number);
+            }
+            case CheckpointLeases(var leases) -> {
+                writer.octet(CHECKPOINT_LEASES);
+                writer.number(leases.size());
+                for (var lease : leases) {
+                    writer.number(lease.id());
+                    writer.number(lease.renewals());
+                    writer.number(lease.millis());
+                }
+            }
+            case ChangeAuth(var change) -> {
+                writer.octet(CHANGE_AUTH);
+                AuthChangeFormat.write(writer, change);
+            }
+            case OnBehalfOf _ -> throw new IllegalArgumentException("a command has one principal");
+            case Execute(var operation, var sessionSerial, var limits) ->
+                    write(writer, operation, sessionSerial, limits);
+        }
+    }
+
+    private static void writeNumber(CommandWriter writer, int kind, long number) {
+        writer.octet(kind);
+        writer.number(number);
+    }
+
+    /// Whether the command is older than the store's history.
+    public static boolean isWithoutHistory(ByteBuffer command) {
+        return command.hasRemaining() && command.get(command.position()) == WITHOUT_HISTORY;
+    }
+
+    /// The same command with a trace context.
+    public static ByteBuffer withTrace(ByteBuffer plain, TraceContext trace) {
+        return ByteBuffer.allocate(plain.limit() + TRACE_BYTES)
+                .put(plain.get())
+                .put((byte) (plain.get() | WITH_TRACE))
+                .putLong(trace.traceHigh())
+                .putLong(trace.traceLow())
+                .putLong(trace.span())
+                .put(plain)
+                .flip();
+    }
+
+    /// The trace context of a command. Null if it has none or is not a command.
+    public static @Nullable TraceContext trace(ByteBuffer command) {
+        var at = command.position();
+        if (command.remaining() < 2 + TRACE_BYTES
+                || command.get(at) > VERSION
+                || (command.get(at + 1) & WITH_TRACE) == 0) {
+            return null;
+        }
+        var context = command.duplicate().position(at + 2);
+        return new TraceContext(context.getLong(), context.getLong(), context.getLong());
+    }
+
+    /// The bytes of a command without a session. It is applied each time it is sent.
+    public static ByteBuffer encode(Operation command) {
+        return encode(command, null);
+    }
+
+    /// The number of bytes in the encoded form.
+    public static int size(Operation command, @Nullable SessionSerial sessionSerial) {
+        var writer = new CommandWriter.Counting();
+        write(writer, new Execute(command, sessionSerial, WorkLimits.DEFAULT));
+        return writer.bytes();
+    }
+
+    private static void write(
+            CommandWriter writer,
+            Operation command,
+            @Nullable SessionSerial sessionSerial,
+            WorkLimits limits) {
+        var isLimited = mayTakeLong(command);
+        writer.octet(
+                kind(command)
+                        | (sessionSerial == null ? 0 : WITH_ONCE)
+                        | (isLimited ? WITH_LIMITS : 0));
+        if (sessionSerial != null) {
+            var seen = sessionSerial.seenRevision();
+            writer.octet(
+                    (sessionSerial.opens() ? OPENS : 0) | (seen == 0 ? 0 : WITH_SEEN_REVISION));
+            writer.bytes(sessionSerial.session());
+            writer.number(sessionSerial.serial());
+            writer.number(sessionSerial.answeredBelow());
+            if (seen != 0) {
+                writer.number(seen);
+            }
+        }
+        if (isLimited) {
+            writer.number(limits.transactionKeysMax());
+            writer.number(limits.answerBytesMax());
+        }
+        body(writer, command);
+    }
+
+    /// Only these commands carry limits.
+    private static boolean mayTakeLong(Operation command) {
+        return switch (command) {
+            case Put _ -> false;
+            case DeleteRange(var keys, var previous) -> previous && !keys.isSingle();
+            case Txn _ -> true;
+            case RangeQuery _ ->
+                    throw new IllegalArgumentException("a read has no place in the log");
+        };
+    }
+
+    private static int kind(Operation operation) {
+        return switch (operation) {
+            case Put _ -> PUT;
+            case DeleteRange _ -> DELETE;
+            case Txn _ -> TXN;
+            case RangeQuery _ -> RANGE;
+        };
+    }
+
+    private static void body(CommandWriter writer, Operation operation) {
+        switch (operation) {
+            case Put put -> put(writer, put);
+            case DeleteRange(var keys, var previous) -> {
+                writer.octet(previous ? PREVIOUS : 0);
+                keys(writer, keys);
+            }
+            case Txn txn -> txn(writer, txn);
+            case RangeQuery query -> range(writer, query);
+        }
+    }
+
+    private static void put(CommandWriter writer, Put put) {
+        var value = put.value();
+        var lease = put.lease();
+        writer.octet(
+                (put.previous() ? PREVIOUS : 0)
+                        | (value == null ? KEEPS_VALUE : 0)
+                        | (lease == null ? KEEPS_LEASE : lease == 0 ? 0 : HAS_LEASE));
+        writer.bytes(put.key());
+        if (value != null) {
+            writer.bytes(value);
+        }
+        if (lease != null && lease != 0) {
+            writer.number(lease);
+        }
+    }
+
+    private static void keys(CommandWriter writer, KeyRange keys) {
+        writer.bytes(keys.key());
+        writer.bytes(keys.end());
+    }
+
+    private static void txn(CommandWriter writer, Txn txn) {
+        writer.number(txn.compares().size());
+        txn.compares().forEach(compare -> compare(writer, compare));
+        branch(writer, txn.success());
+        branch(writer, txn.failure());
+    }
+
+    private static void branch(CommandWriter writer, List<Operation> branch) {
+        writer.number(branch.size());
+        for (var operation : branch) {
+            writer.octet(kind(operation));
+            body(writer, operation);
+        }
+    }
+
+    private static void range(CommandWriter writer, RangeQuery query) {
+        var sort = query.sort();
+        writer.octet(SORT_BY.indexOf(sort.by()) | ORDERS.indexOf(sort.order()) << 4);
+        writer.octet(PROJECTIONS.indexOf(query.projection()));
+        keys(writer, query.keys());
+        writer.number(query.revision());
+        writer.number(query.filter().mod().min());
+        writer.number(query.filter().mod().max());
+        writer.number(query.filter().create().min());
+        writer.number(query.filter().create().max());
+        writer.number(query.limit());
+    }
+
+    private static void compare(CommandWriter writer, Compare compare) {
+        switch (compare) {
+            case OfNumber(var keys, var attribute, var relation, var operand) -> {
+                writer.octet(ATTRIBUTES.indexOf(attribute) | RELATIONS.indexOf(relation) << 4);
+                keys(writer, keys);
+                writer.number(operand);
+            }
+            case OfValue(var keys, var relation, var operand) -> {
+                writer.octet(VALUE_TARGET | RELATIONS.indexOf(relation) << 4);
+                keys(writer, keys);
+                writer.bytes(operand);
+            }
+        }
+    }
+}

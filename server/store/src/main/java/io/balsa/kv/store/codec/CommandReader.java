@@ -1,0 +1,303 @@
+package io.balsa.kv.store.codec;
+
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.command.Command.Compact;
+import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.Remaining;
+import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.OfValue;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
+import io.balsa.kv.store.model.RangeQuery.Sort;
+import io.balsa.kv.store.model.RangeQuery.Span;
+import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.WorkLimits;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reads what [CommandFormat] writes, and nothing else. It copies what it keeps.
+public final class CommandReader {
+    private final ByteBuffer source;
+
+    private CommandReader(ByteBuffer source) {
+        this.source = source;
+    }
+
+    /// Reads a whole command, to the end of `source`.
+    public static Command read(ByteBuffer source) throws MalformedCommandException {
+        return new CommandReader(source).command();
+    }
+
+    private Command command() throws MalformedCommandException {
+        var version = octet();
+        if (version != CommandFormat.VERSION && version != CommandFormat.WITHOUT_HISTORY) {
+            throw new MalformedCommandException(Problem.UNKNOWN_FORMAT);
+        }
+        var kind = octet();
+        if ((kind & CommandFormat.WITH_TRACE) != 0) {
+            skipTrace();
+        }
+        var rest = kind & ~CommandFormat.WITH_TRACE;
+        var command =
+                switch (rest) {
+                    case CommandFormat.BY_USER -> new OnBehalfOf(user(), command(octet()));
+                    case CommandFormat.BY_CLUSTER ->
+                            new OnBehalfOf(Principal.CLUSTER, command(octet()));
+                    default -> command(rest);
+                };
+        require(version == CommandFormat.VERSION || command instanceof Execute);
+        require(!source.hasRemaining());
+        return command;
+    }
+
+    private Principal user() throws MalformedCommandException {
+        var name = text();
+        require(!name.isEmpty());
+        return new Principal.User(name, number());
+    }
+
+    private Command command(int kind) throws MalformedCommandException {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.RAISE_VERSION) {
+            return withoutSession(kind);
+        }
+        var sessionSerial = (kind & CommandFormat.WITH_ONCE) == 0 ? null : sessionSerial();
+        var limits = (kind & CommandFormat.WITH_LIMITS) == 0 ? WorkLimits.NONE : limits();
+        var operation = operation(kind & ~(CommandFormat.WITH_ONCE | CommandFormat.WITH_LIMITS), 1);
+        return new Execute(operation, sessionSerial, limits);
+    }
+
+    private Command withoutSession(int kind) throws MalformedCommandException {
+        return switch (kind) {
+            case CommandFormat.COMPACT -> new Compact(number());
+            case CommandFormat.GRANT_LEASE -> new GrantLease(lease(), positive());
+            case CommandFormat.REVOKE_LEASE -> new RevokeLease(lease());
+            case CommandFormat.RENEW_LEASES -> renewLeases();
+            case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
+            case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
+            case CommandFormat.SET_QUOTA -> new SetQuota(number());
+            case CommandFormat.REFUSE_PUTS -> refusePuts();
+            case CommandFormat.RAISE_VERSION -> raiseVersion();
+            default -> throw malformed();
+        };
+    }
+
+    private RefusePuts refusePuts() throws MalformedCommandException {
+        var number = number();
+        require(number == 0 || number == 1);
+        return new RefusePuts(number == 1);
+    }
+
+    private RaiseVersion raiseVersion() throws MalformedCommandException {
+        var version = positive();
+        require(version <= Integer.MAX_VALUE);
+        return new RaiseVersion((int) version);
+    }
+
+    private RenewLeases renewLeases() throws MalformedCommandException {
+        var ids = new ArrayList<Long>();
+        for (var left = length(); left > 0; left--) {
+            ids.add(lease());
+        }
+        return new RenewLeases(ids);
+    }
+
+    private CheckpointLeases checkpointLeases() throws MalformedCommandException {
+        var leases = new ArrayList<Remaining>();
+        for (var left = length(); left > 0; left--) {
+            leases.add(new Remaining(lease(), number(), number()));
+        }
+        return new CheckpointLeases(leases);
+    }
+
+    /// The id of a lease.
+    private long lease() throws MalformedCommandException {
+        var id = number();
+        require(id != 0);
+        return id;
+    }
+
+    private long positive() throws MalformedCommandException {
+        var number = number();
+        require(number > 0);
+        return number;
+    }
+
+    private WorkLimits limits() throws MalformedCommandException {
+        var keys = number();
+        var answerBytes = number();
+        require(keys > 0 && answerBytes > 0);
+        return new WorkLimits(keys, answerBytes);
+    }
+
+    /// The trace has no influence on what a command does.
+    private void skipTrace() throws MalformedCommandException {
+        require(source.remaining() >= CommandFormat.TRACE_BYTES);
+        source.position(source.position() + CommandFormat.TRACE_BYTES);
+    }
+
+    private SessionSerial sessionSerial() throws MalformedCommandException {
+        var flags = flags(CommandFormat.OPENS | CommandFormat.WITH_SEEN_REVISION);
+        var opens = (flags & CommandFormat.OPENS) != 0;
+        var hasSeen = (flags & CommandFormat.WITH_SEEN_REVISION) != 0;
+        var serial = new SessionSerial(bytes(), number(), opens, number(), hasSeen ? number() : 0);
+        require(hasSeen == (serial.seenRevision() != 0));
+        return serial;
+    }
+
+    private Operation operation(int kind, int depth) throws MalformedCommandException {
+        return switch (kind) {
+            case CommandFormat.PUT -> put();
+            case CommandFormat.DELETE -> {
+                var previous = flags(CommandFormat.PREVIOUS) != 0;
+                yield new DeleteRange(keys(), previous);
+            }
+            case CommandFormat.TXN -> txn(depth);
+            default -> throw malformed();
+        };
+    }
+
+    private Put put() throws MalformedCommandException {
+        var flags =
+                flags(
+                        CommandFormat.PREVIOUS
+                                | CommandFormat.KEEPS_VALUE
+                                | CommandFormat.KEEPS_LEASE
+                                | CommandFormat.HAS_LEASE);
+        var key = bytes();
+        var value = (flags & CommandFormat.KEEPS_VALUE) == 0 ? bytes() : null;
+        var lease = (flags & CommandFormat.HAS_LEASE) == 0 ? 0L : lease();
+        var keepsLease = (flags & CommandFormat.KEEPS_LEASE) != 0;
+        require(!keepsLease || lease == 0);
+        return new Put(
+                key, value, keepsLease ? null : lease, (flags & CommandFormat.PREVIOUS) != 0);
+    }
+
+    private Txn txn(int depth) throws MalformedCommandException {
+        require(depth <= CommandFormat.DEPTH_MAX);
+        var compares = new ArrayList<Compare>();
+        for (var left = length(); left > 0; left--) {
+            compares.add(compare());
+        }
+        return new Txn(compares, branch(depth), branch(depth));
+    }
+
+    private List<Operation> branch(int depth) throws MalformedCommandException {
+        var branch = new ArrayList<Operation>();
+        for (var left = length(); left > 0; left--) {
+            var kind = octet();
+            branch.add(kind == CommandFormat.RANGE ? range() : operation(kind, depth + 1));
+        }
+        return branch;
+    }
+
+    private RangeQuery range() throws MalformedCommandException {
+        var shape = octet();
+        var sort =
+                new Sort(
+                        one(CommandFormat.SORT_BY, shape & 15),
+                        one(CommandFormat.ORDERS, shape >> 4));
+        var projection = one(CommandFormat.PROJECTIONS, octet());
+        var keys = keys();
+        var revision = number();
+        var filter = new RevisionFilter(span(), span());
+        return new RangeQuery(keys, revision, filter, sort, number(), projection);
+    }
+
+    private Span span() throws MalformedCommandException {
+        return new Span(number(), number());
+    }
+
+    private Compare compare() throws MalformedCommandException {
+        var shape = octet();
+        var relation = one(CommandFormat.RELATIONS, shape >> 4);
+        var target = shape & 15;
+        var keys = keys();
+        return target == CommandFormat.VALUE_TARGET
+                ? new OfValue(keys, relation, bytes())
+                : new OfNumber(keys, one(CommandFormat.ATTRIBUTES, target), relation, number());
+    }
+
+    KeyRange keys() throws MalformedCommandException {
+        return new KeyRange(bytes(), bytes());
+    }
+
+    String text() throws MalformedCommandException {
+        var text = bytes();
+        require(text.isText());
+        return text.text();
+    }
+
+    Bytes bytes() throws MalformedCommandException {
+        var copy = new byte[length()];
+        source.get(copy);
+        return Bytes.owning(copy);
+    }
+
+    /// Reads a number of bytes, or of elements with at least one byte each. It cannot be larger
+    /// than the rest of the input.
+    private int length() throws MalformedCommandException {
+        var length = number();
+        require(length >= 0 && length <= source.remaining());
+        return (int) length;
+    }
+
+    private long number() throws MalformedCommandException {
+        var zigzag = 0L;
+        for (var shift = 0; shift < Long.SIZE; shift += 7) {
+            var octet = octet();
+            zigzag |= (octet & 0x7fL) << shift;
+            if (octet < 0x80) {
+                require(octet != 0 || shift == 0);
+                require(shift < 63 || octet == 1);
+                return (zigzag >>> 1) ^ -(zigzag & 1);
+            }
+        }
+        throw malformed();
+    }
+
+    private int flags(int known) throws MalformedCommandException {
+        var flags = octet();
+        require((flags & ~known) == 0);
+        return flags;
+    }
+
+    int octet() throws MalformedCommandException {
+        require(source.hasRemaining());
+        return source.get() & 0xff;
+    }
+
+    static <E> E one(List<E> numbered, int number) throws MalformedCommandException {
+        require(number < numbered.size());
+        return numbered.get(number);
+    }
+
+    private static void require(boolean condition) throws MalformedCommandException {
+        if (!condition) {
+            throw malformed();
+        }
+    }
+
+    static MalformedCommandException malformed() {
+        return new MalformedCommandException(Problem.MALFORMED_COMMAND);
+    }
+}

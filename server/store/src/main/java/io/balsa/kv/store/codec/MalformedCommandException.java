@@ -1,0 +1,19 @@
+package io.balsa.kv.store.codec;
+
+import io.balsa.kv.store.model.Problem;
+
+/// The bytes are not a command, or not one that this version knows.
+public final class MalformedCommandException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final Problem problem;
+
+    MalformedCommandException(Problem problem) {
+        super(problem.message(), null, false, false);
+        this.problem = problem;
+    }
+
+    public Problem problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,124 @@
+package io.balsa.kv.store.lease;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.StateHash;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// All leases, each with its keys.
+///
+/// It knows no clock. Which time is over is decided outside, and enters the log. Not thread-safe.
+public final class LeaseTable {
+    private final SortedMap<Long, Entry> entries = new TreeMap<>();
+    private LeaseListener listener = LeaseListener.NONE;
+    private long digest;
+
+    private static final class Entry {
+        Lease lease;
+        NavigableSet<Bytes> keys = NO_KEYS;
+
+        Entry(Lease lease) {
+            this.lease = lease;
+        }
+    }
+
+    /// Most leases have few keys, and new ones have none.
+    private static final NavigableSet<Bytes> NO_KEYS =
+            Collections.unmodifiableNavigableSet(new TreeSet<>());
+
+    /// Tells `listener` of all present leases, and of all changes from now on.
+    public void listen(LeaseListener listener) {
+        this.listener = listener;
+        listener.onRestored(all());
+    }
+
+    public @Nullable Lease get(long id) {
+        var entry = entries.get(id);
+        return entry == null ? null : entry.lease;
+    }
+
+    /// All leases, in the order of their ids.
+    public List<Lease> all() {
+        return entries.values().stream().map(entry -> entry.lease).toList();
+    }
+
+    /// The next keys of a lease after a key, in order.
+    public List<Bytes> keys(long id, Bytes after, int keysMax) {
+        var entry = entries.get(id);
+        return entry == null
+                ? List.of()
+                : entry.keys.tailSet(after, false).stream().limit(keysMax).toList();
+    }
+
+    /// The first key of a lease from a key on, or null.
+    public @Nullable Bytes nextKey(long id, Bytes from) {
+        var entry = entries.get(id);
+        return entry == null ? null : entry.keys.ceiling(from);
+    }
+
+    /// Adds a lease, or replaces the one with the same id.
+    public void set(Lease lease) {
+        var entry = entries.get(lease.id());
+        if (entry == null) {
+            entries.put(lease.id(), new Entry(lease));
+        } else {
+            digest -= StateHash.of(entry.lease);
+            entry.lease = lease;
+        }
+        digest += StateHash.of(lease);
+        listener.onTime(lease);
+    }
+
+    /// Removes a lease, whose keys must be gone.
+    void remove(long id) {
+        var entry = entries.remove(id);
+        if (entry != null) {
+            digest -= StateHash.of(entry.lease);
+            listener.onEnd(id);
+        }
+    }
+
+    /// Moves a key from one lease to another. 0 stands for none.
+    void move(Bytes key, long from, long to) {
+        var left = entries.get(from);
+        if (left != null && !left.keys.isEmpty()) {
+            left.keys.remove(key);
+        }
+        var joined = entries.get(to);
+        if (joined != null) {
+            if (joined.keys.isEmpty()) {
+                joined.keys = new TreeSet<>();
+            }
+            joined.keys.add(key);
+        }
+    }
+
+    /// Removes all leases, and tells nobody.
+    void clear() {
+        entries.clear();
+        digest = 0;
+    }
+
+    /// Replaces all leases. They have no keys yet.
+    void restore(Collection<Lease> leases) {
+        clear();
+        for (var lease : leases) {
+            entries.put(lease.id(), new Entry(lease));
+            digest += StateHash.of(lease);
+        }
+        listener.onRestored(leases);
+    }
+
+    /// A digest of all leases without their keys. Costs nothing.
+    public long digest() {
+        return digest;
+    }
+}

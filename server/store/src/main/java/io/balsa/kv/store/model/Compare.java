@@ -1,0 +1,58 @@
+package io.balsa.kv.store.model;
+
+/// A condition on one key, or on every key of a range. A missing key is compared as a pair whose
+/// numbers are all 0.
+public sealed interface Compare {
+    KeyRange keys();
+
+    /// True if the key's number has this `relation` to `operand`.
+    record OfNumber(KeyRange keys, Attribute attribute, Relation relation, long operand)
+            implements Compare {}
+
+    /// True if the key's value has this `relation` to `operand`, in the order of [Bytes]. Never
+    /// true for a missing key, not even with [Relation#NOT_EQUAL].
+    record OfValue(KeyRange keys, Relation relation, Bytes operand) implements Compare {}
+
+    /// True if the key does not exist.
+    static Compare absent(Bytes key) {
+        return new OfNumber(KeyRange.of(key), Attribute.VERSION, Relation.EQUAL, 0);
+    }
+
+    /// True if the key was last written at `modRevision`.
+    static Compare unchangedSince(Bytes key, long modRevision) {
+        return new OfNumber(KeyRange.of(key), Attribute.MOD_REVISION, Relation.EQUAL, modRevision);
+    }
+
+    /// True if the key's value is `value`.
+    static Compare valueIs(Bytes key, Bytes value) {
+        return new OfValue(KeyRange.of(key), Relation.EQUAL, value);
+    }
+
+    /// The numbers of a pair.
+    enum Attribute {
+        VERSION,
+        CREATE_REVISION,
+        MOD_REVISION,
+        /// The key's lease, 0 for none.
+        LEASE
+    }
+
+    /// How the found value must compare with the wanted one.
+    enum Relation {
+        EQUAL,
+        GREATER,
+        LESS,
+        NOT_EQUAL;
+
+        /// Is the relation true for this result of a comparator, called with the found and the
+        /// wanted value?
+        public boolean holds(int comparison) {
+            return switch (this) {
+                case EQUAL -> comparison == 0;
+                case GREATER -> comparison > 0;
+                case LESS -> comparison < 0;
+                case NOT_EQUAL -> comparison != 0;
+            };
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.balsa.kv.store.model;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.auth.AuthEdit;
+import io.balsa.kv.store.codec.CommandFormat;
+
+/// Why a command or query was refused. Nothing has changed then.
+public enum Problem {
+    KEY_NOT_PROVIDED(Category.INVALID, "key is not provided"),
+    /// A put that keeps the value, for a key that does not exist.
+    KEY_NOT_FOUND(Category.INVALID, "key not found"),
+    /// Larger than [KvLimits] allow.
+    REQUEST_TOO_LARGE(Category.TOO_LARGE, "request is too large"),
+    /// More than [KvLimits#operationsMax].
+    TOO_MANY_OPERATIONS(Category.INVALID, "too many operations in txn request"),
+    /// More than [WorkLimits#transactionKeysMax].
+    TOO_MANY_KEYS(
+            Category.INVALID,
+            "transaction looks at too many keys: give it smaller ranges, or read outside of it"),
+    /// More than [WorkLimits#answerBytesMax].
+    ANSWER_TOO_LARGE(
+            Category.INVALID,
+            "answer is too large: ask for less at a time, with a limit or a smaller range"),
+    /// See [KvStore#isFull].
+    STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
+    /// See [KvStore#version].
+    OLDER_MEMBERS(
+            Category.CONFLICT,
+            "some members do not know this command yet: upgrade all of them, and wait a second"),
+    DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),
+    LEASE_NOT_FOUND(Category.NOT_FOUND, "requested lease not found"),
+    LEASE_EXISTS(Category.CONFLICT, "lease already exists"),
+    /// More than `CommandRules` allow.
+    LEASE_TTL_TOO_LARGE(Category.OUT_OF_RANGE, "too large lease TTL"),
+    FUTURE_REVISION(Category.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
+    COMPACTED(Category.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
+    /// Nested more than [CommandFormat#DEPTH_MAX] deep.
+    TOO_DEEP(Category.INVALID, "transactions are nested too deep"),
+    USER_EMPTY(Category.UNAUTHENTICATED, "user name is empty"),
+    USER_EXISTS(Category.CONFLICT, "user name already exists"),
+    USER_NOT_FOUND(Category.CONFLICT, "user name not found"),
+    ROLE_EMPTY(Category.INVALID, "role name is empty"),
+    ROLE_EXISTS(Category.CONFLICT, "role name already exists"),
+    ROLE_NOT_FOUND(Category.CONFLICT, "role name not found"),
+    ROLE_NOT_GRANTED(Category.CONFLICT, "role is not granted to the user"),
+    PERMISSION_NOT_GRANTED(Category.CONFLICT, "permission is not granted to the role"),
+    ROOT_USER_MISSING(Category.CONFLICT, "root user does not exist"),
+    ROOT_ROLE_MISSING(Category.CONFLICT, "root user does not have root role"),
+    /// The user or role is needed while permissions are asked for, or a permission is for no key.
+    INVALID_AUTH_MANAGEMENT(Category.INVALID, "invalid auth management"),
+    /// More than [AuthEdit#EACH_MAX] users, roles, or permissions of a role.
+    TOO_MANY_USERS(Category.INVALID, "too many users, roles or permissions: delete some"),
+    PERMISSION_DENIED(Category.PERMISSION_DENIED, "permission denied"),
+    /// The token was not made here, is too old, or is from before a change of the password.
+    INVALID_AUTH_TOKEN(Category.UNAUTHENTICATED, "invalid auth token"),
+    /// The session's name is empty or too long, or the serial is out of range.
+    BAD_SESSION(
+            Category.INVALID, "session must have 1 to 64 bytes, and serial must be 0 to 2^63-2"),
+    /// The session was never opened, or the store has forgotten it. This attempt was not applied.
+    /// Whether an earlier one was is unknown.
+    SESSION_UNKNOWN(Category.SESSION_LOST, "session is not known or has expired: open a new one"),
+    /// The store has forgotten the answer of this serial. This attempt was not applied. Whether an
+    /// earlier one was is unknown.
+    SERIAL_FORGOTTEN(Category.SESSION_LOST, "serial is too far behind in its session"),
+    /// The store cannot tell whether this write belongs to a session that it has evicted. This
+    /// attempt was not applied. Whether an earlier one was is unknown.
+    SESSION_NEEDS_REVISION(
+            Category.SESSION_LOST,
+            "too many sessions have expired to recognize a retry: send new writes with"
+                    + " seen_revision, a recent revision of the store"),
+    /// The entry in the log is not a command.
+    MALFORMED_COMMAND(Category.UNREADABLE_COMMAND, "command is malformed"),
+    /// The entry in the log is a command in a format that this version of Balsa does not know.
+    UNKNOWN_FORMAT(
+            Category.UNREADABLE_COMMAND, "command has a format that this version does not know");
+
+    private final Category category;
+    private final String message;
+
+    Problem(Category category, String message) {
+        this.category = category;
+        this.message = message;
+    }
+
+    /// The kind of problem, from which each API chooses its own error code.
+    public Category category() {
+        return category;
+    }
+
+    /// A message for clients, without a prefix. Where etcd has the same problem, the message is
+    /// etcd's.
+    public String message() {
+        return message;
+    }
+
+    /// Kinds of problems. APIs answer problems of one kind with the same error code.
+    public enum Category {
+        /// The request is invalid, whatever the store contains.
+        INVALID,
+        /// The request is too large.
+        TOO_LARGE,
+        /// A number in the request, such as a revision, is out of range.
+        OUT_OF_RANGE,
+        /// Something that the request needs does not exist, such as a lease.
+        NOT_FOUND,
+        /// The request conflicts with the present state, for example because a lease exists
+        /// already.
+        CONFLICT,
+        /// The store has no room for it.
+        STORE_FULL,
+        /// The client is not authenticated.
+        UNAUTHENTICATED,
+        /// The client may not do this.
+        PERMISSION_DENIED,
+        /// The session is lost, so nobody knows whether an earlier attempt was applied.
+        SESSION_LOST,
+        /// The bytes in the log are no command that this version can read.
+        UNREADABLE_COMMAND
+    }
+}

@@ -1,0 +1,44 @@
+package io.balsa.kv.store.model;
+
+import io.balsa.kv.store.lease.Lease;
+
+import java.util.zip.CRC32C;
+
+/// Hashes of the parts of a state. Their sum is a digest of the whole state, independent of its
+/// history, and easy to update when parts change.
+///
+/// When a part is removed, its hash is computed again. If the memory was damaged meanwhile, this
+/// hash is not the one that was added, so the digest is wrong from then on and the damage is
+/// noticed.
+public final class StateHash {
+    private static final long FACTOR = 0x9E37_79B9_7F4A_7C15L;
+
+    private StateHash() {}
+
+    /// The hash of a pair.
+    public static long of(KeyValue pair) {
+        var checksum = new CRC32C();
+        pair.key().addTo(checksum);
+        pair.value().addTo(checksum);
+        var hash = mix((long) pair.key().size() << Integer.SIZE, checksum.getValue());
+        hash = mix(mix(hash, pair.createRevision()), pair.modRevision());
+        return mix(mix(hash, pair.version()), pair.lease());
+    }
+
+    static long of(Lease lease) {
+        return mix(
+                mix(mix(lease.id(), lease.ttlMillis()), lease.remainingMillis()), lease.renewals());
+    }
+
+    /// The hash of an answer that a session remembers.
+    public static long of(Bytes session, long serial, KvResult answer) {
+        var checksum = new CRC32C();
+        session.addTo(checksum);
+        return mix(mix(checksum.getValue(), serial), answer.revision());
+    }
+
+    public static long mix(long before, long next) {
+        var mixed = (before ^ next) * FACTOR;
+        return mixed ^ (mixed >>> 29);
+    }
+}

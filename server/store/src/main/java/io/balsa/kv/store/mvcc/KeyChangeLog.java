@@ -1,0 +1,262 @@
+package io.balsa.kv.store.mvcc;
+
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The changes of all revisions since the last compaction.
+///
+/// One thread writes it. Any thread can read it without a lock, and sees complete revisions. It
+/// shares the pairs with the store, so a change takes only eight more bytes.
+public final class KeyChangeLog {
+    /// The number of changes in a block. A revision with more changes has its own block.
+    static final int BLOCK_CHANGES = 1_024;
+
+    private volatile Content content;
+    private volatile Runnable listener = () -> {};
+
+    /// @param compactedRevision the first revision whose changes will be kept
+    /// @param lastRevision the revision of the store
+    public KeyChangeLog(long compactedRevision, long lastRevision) {
+        this(new Content(new Block[0], compactedRevision, lastRevision));
+    }
+
+    private KeyChangeLog(Content content) {
+        this.content = content;
+    }
+
+    /// Calls `listener` after each new change, in place of an earlier listener. The call is made on
+    /// the writing thread, so it must be quick.
+    public void listen(Runnable listener) {
+        this.listener = listener;
+    }
+
+    /// The first revision whose changes are known, including deletions. The pairs before these
+    /// changes are not known.
+    public long compactedRevision() {
+        return content.compactedRevision;
+    }
+
+    /// The latest revision.
+    public long lastRevision() {
+        return content.lastRevision;
+    }
+
+    /// About how much memory the pairs after all changes take. Only for the writing thread.
+    public long pairBytes() {
+        return Arrays.stream(content.blocks).mapToLong(block -> block.pairBytes).sum();
+    }
+
+    /// The changes from `revision` on, in order. Returns as many complete revisions as have
+    /// `changesMax` changes together, but at least one. Empty if the store has not reached
+    /// `revision` yet.
+    public List<RevisionChanges> since(long revision, int changesMax)
+            throws CompactedRevisionException {
+        var now = content;
+        if (revision < now.compactedRevision) {
+            throw new CompactedRevisionException(now.compactedRevision);
+        }
+        var found = new ArrayList<RevisionChanges>();
+        var room = changesMax;
+        // Read before the blocks, because these may grow at the same time.
+        var last = now.lastRevision;
+        for (var i = now.blockOf(revision); i < now.blocks.length; i++) {
+            var block = now.blocks[i];
+            for (var from = block.indexOf(revision); from < block.size; ) {
+                var at = block.revisionAt(from);
+                var end = block.endOf(from);
+                if (at > last || (end - from > room && !found.isEmpty())) {
+                    return found;
+                }
+                found.add(block.changes(from, end));
+                room -= end - from;
+                from = end;
+            }
+        }
+        return found;
+    }
+
+    /// Passes the pair after each change from `revision` on to `taker`, in order. Only for a copy
+    /// that [#freeze] made.
+    public void forEach(long revision, Consumer<KeyValue> taker) {
+        try {
+            for (var some = since(revision, BLOCK_CHANGES); !some.isEmpty(); ) {
+                some.forEach(each -> each.list().forEach(change -> taker.accept(change.pair())));
+                some = since(some.getLast().revision() + 1, BLOCK_CHANGES);
+            }
+        } catch (CompactedRevisionException impossible) {
+            throw new IllegalStateException("frozen changes were compacted", impossible);
+        }
+    }
+
+    /// Adds the changes of the next revision.
+    public void append(RevisionChanges changes) {
+        var now = content;
+        var count = changes.list().size();
+        if (changes.revision() <= now.lastRevision || count == 0) {
+            throw new IllegalArgumentException(
+                    "%d changes at revision %d after revision %d"
+                            .formatted(count, changes.revision(), now.lastRevision));
+        }
+        var last = now.blocks.length == 0 ? null : now.blocks[now.blocks.length - 1];
+        if (last != null && last.size + count <= last.pairs.length) {
+            last.append(changes);
+            now.lastRevision = changes.revision();
+        } else {
+            var block = new Block(Math.max(BLOCK_CHANGES, count));
+            block.append(changes);
+            var blocks = Arrays.copyOf(now.blocks, now.blocks.length + 1);
+            blocks[now.blocks.length] = block;
+            content = new Content(blocks, now.compactedRevision, changes.revision());
+        }
+        listener.run();
+    }
+
+    /// Removes the changes before `revision`, and the pairs before its own changes. Costs at most a
+    /// copy of one block.
+    public void compact(long revision) {
+        var now = content;
+        if (revision <= now.compactedRevision || revision > now.lastRevision) {
+            throw new IllegalArgumentException(
+                    "compaction at revision %d of changes from %d to %d"
+                            .formatted(revision, now.compactedRevision, now.lastRevision));
+        }
+        var first = now.blockOf(revision);
+        var blocks = Arrays.copyOfRange(now.blocks, first, now.blocks.length);
+        if (blocks.length > 0) {
+            blocks[0] = blocks[0].since(revision);
+        }
+        content = new Content(blocks, revision, now.lastRevision);
+    }
+
+    /// Takes over the content of `restored`, to which nobody may write any more. Readers see either
+    /// the old content or the new one.
+    public void reset(KeyChangeLog restored) {
+        content = restored.content;
+        listener.run();
+    }
+
+    /// A read-only copy of the present log, which later changes do not affect.
+    public KeyChangeLog freeze() {
+        var now = content;
+        return new KeyChangeLog(new Content(now.blocks, now.compactedRevision, now.lastRevision));
+    }
+
+    /// What readers see at one moment. It can only grow at its end. All other changes create a new
+    /// one.
+    private static final class Content {
+        final Block[] blocks;
+        final long compactedRevision;
+
+        /// Written after the changes of the revision, and read before them.
+        volatile long lastRevision;
+
+        Content(Block[] blocks, long compactedRevision, long lastRevision) {
+            this.blocks = blocks;
+            this.compactedRevision = compactedRevision;
+            this.lastRevision = lastRevision;
+        }
+
+        /// The first block with changes of `revision` or of a later one.
+        int blockOf(long revision) {
+            var low = 0;
+            var high = blocks.length;
+            while (low < high) {
+                var middle = (low + high) >>> 1;
+                if (blocks[middle].lastRevision() < revision) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
+        }
+    }
+
+    /// The changes of consecutive revisions, each of them complete.
+    private static final class Block {
+        final KeyValue[] pairs;
+        final @Nullable KeyValue[] previous;
+        volatile int size;
+        long pairBytes;
+
+        Block(int capacity) {
+            pairs = new KeyValue[capacity];
+            previous = new KeyValue[capacity];
+        }
+
+        void append(RevisionChanges changes) {
+            var end = size;
+            for (var change : changes.list()) {
+                pairs[end] = change.pair();
+                previous[end] = change.previous();
+                pairBytes += change.pair().heapBytes();
+                end++;
+            }
+            size = end;
+        }
+
+        long revisionAt(int index) {
+            return pairs[index].modRevision();
+        }
+
+        long lastRevision() {
+            return revisionAt(size - 1);
+        }
+
+        /// The first change of `revision` or of a later one.
+        int indexOf(long revision) {
+            var low = 0;
+            var high = size;
+            while (low < high) {
+                var middle = (low + high) >>> 1;
+                if (revisionAt(middle) < revision) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
+        }
+
+        /// The first change after the revision of the change at `index`. Most revisions have one
+        /// change, so this looks from there on.
+        int endOf(int index) {
+            var revision = revisionAt(index);
+            var written = size;
+            var end = index + 1;
+            while (end < written && revisionAt(end) == revision) {
+                end++;
+            }
+            return end;
+        }
+
+        RevisionChanges changes(int from, int end) {
+            var list = new KeyChange[end - from];
+            for (var i = from; i < end; i++) {
+                list[i - from] = new KeyChange(pairs[i], previous[i]);
+            }
+            return new RevisionChanges(revisionAt(from), List.of(list));
+        }
+
+        /// A copy without the changes before `revision`, and without the pairs before its own
+        /// changes.
+        Block since(long revision) {
+            var from = indexOf(revision);
+            var copy = new Block(pairs.length);
+            System.arraycopy(pairs, from, copy.pairs, 0, size - from);
+            System.arraycopy(previous, from, copy.previous, 0, size - from);
+            Arrays.fill(copy.previous, 0, indexOf(revision + 1) - from, null);
+            copy.size = size - from;
+            copy.pairBytes = Arrays.stream(pairs, from, size).mapToLong(KeyValue::heapBytes).sum();
+            return copy;
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package io.balsa.kv.store.mvcc;
-
-import io.balsa.kv.store.KeyRange;
-
-/// The latest pairs at some moment, from which [PastPairs] computes earlier states.
-public interface LatestPairs extends OrderedPairs {
-    /// The number of keys in a range that were not written after `revision`. Cheap if few were.
-    long countUntil(long revision, KeyRange keys);
-}

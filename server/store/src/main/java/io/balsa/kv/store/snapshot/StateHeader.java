@@ -1,0 +1,20 @@
+package io.balsa.kv.store.snapshot;
+
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.session.Sessions;
+
+import java.util.List;
+
+/// Everything that a snapshot holds beside pairs and changes. A delta holds all of it again.
+///
+/// @param groupVersion the version that all members understand
+public record StateHeader(
+        Revisions revisions,
+        int groupVersion,
+        boolean refusesPuts,
+        long quota,
+        List<Sessions.Frozen> sessions,
+        List<Lease> leases,
+        AuthState auth) {}

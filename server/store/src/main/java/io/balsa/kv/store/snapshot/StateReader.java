@@ -1,0 +1,253 @@
+package io.balsa.kv.store.snapshot;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.AuthResult;
+import io.balsa.kv.store.model.KvResult.CompactResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.SettingResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.mvcc.MvccStore.Revisions;
+import io.balsa.kv.store.session.SessionState;
+import io.balsa.kv.store.session.Sessions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Reads what a [StateWriter] wrote: first [#header], [#pairs] and [#changes], then for each delta
+/// [#delta] and [#changes].
+final class StateReader {
+    private final StateInput in;
+
+    /// For what is read seldom.
+    private final DataInputStream data;
+
+    private int version;
+
+    /// Changes up to this revision are not passed on, because they are in what was read before.
+    private long knownRevision = Long.MIN_VALUE;
+
+    private long lastRevision;
+
+    StateReader(InputStream stream) {
+        in = new StateInput(stream);
+        data = new DataInputStream(in);
+    }
+
+    /// Reads what precedes the pairs.
+    ///
+    /// @throws IOException when the bytes are of a format that is not known here
+    StateHeader header() throws IOException {
+        version = in.readInt();
+        if (version < StateWriter.WITHOUT_HISTORY || version > StateWriter.VERSION) {
+            throw new IOException(
+                    ("the snapshot has format %d, and this program reads formats up to %d: use the"
+                                    + " version of Balsa that wrote it")
+                            .formatted(version, StateWriter.VERSION));
+        }
+        var revisions = revisions();
+        lastRevision = revisions.last();
+        var groupVersion = groupVersion();
+        var refusesPuts = groupVersion > 0 && in.readBoolean();
+        return new StateHeader(
+                revisions,
+                groupVersion,
+                refusesPuts,
+                version > StateWriter.WITHOUT_PLACES ? in.readLong() : 0,
+                sessions(),
+                leases(),
+                version > StateWriter.WITHOUT_USERS ? AuthStateFormat.read(data) : AuthState.EMPTY);
+    }
+
+    /// Reads what precedes the changes of the next delta. Returns null if there is none.
+    ///
+    /// @throws IOException when it does not continue what was read before
+    @Nullable StateHeader delta() throws IOException {
+        if (in.isAtEnd()) {
+            return null;
+        }
+        if (in.read() != StateWriter.DELTA) {
+            throw new IOException("the snapshot does not end where its last change does");
+        }
+        var before = in.readLong();
+        if (before > lastRevision) {
+            throw new IOException(
+                    "a delta continues revision %d, and the state before it ends with revision %d"
+                            .formatted(before, lastRevision));
+        }
+        knownRevision = lastRevision;
+        return header();
+    }
+
+    private Revisions revisions() throws IOException {
+        var last = in.readLong();
+        return hasHistory()
+                ? new Revisions(last, in.readLong(), in.readLong())
+                : new Revisions(last, last, last + 1);
+    }
+
+    private boolean hasHistory() {
+        return version != StateWriter.WITHOUT_HISTORY;
+    }
+
+    /// @throws IOException when this program does not understand the version
+    private int groupVersion() throws IOException {
+        var groupVersion = version > StateWriter.WITHOUT_GROUP_VERSION ? in.readInt() : 0;
+        if (groupVersion < 0 || groupVersion > KvStore.VERSION) {
+            throw new IOException(
+                    ("the snapshot is of a group that uses version %d of commands, and this"
+                                    + " program understands version %d: install the version of"
+                                    + " Balsa that the others have")
+                            .formatted(groupVersion, KvStore.VERSION));
+        }
+        return groupVersion;
+    }
+
+    private List<Sessions.Frozen> sessions() throws IOException {
+        var owners = new ArrayList<Sessions.Frozen>();
+        for (var left = in.readCount(); left > 0; left--) {
+            var owner = in.readBytes().text();
+            var evicted = evicted();
+            var tombstones = new ArrayList<Bytes>();
+            for (var more = in.readCount(); more > 0; more--) {
+                tombstones.add(in.readBytes());
+            }
+            var sessions = new ArrayList<SessionState.Frozen>();
+            for (var more = in.readCount(); more > 0; more--) {
+                sessions.add(session());
+            }
+            owners.add(new Sessions.Frozen(owner, evicted, tombstones, sessions));
+        }
+        return owners;
+    }
+
+    private SessionState.Frozen session() throws IOException {
+        var name = in.readBytes();
+        var evicted = evicted();
+        var writes = new SessionState.Writes(in.readLong(), in.readBoolean());
+        var floor = in.readLong();
+        var responses = new TreeMap<Long, KvResult>();
+        for (var left = in.readCount(); left > 0; left--) {
+            responses.put(in.readLong(), result());
+        }
+        return new SessionState.Frozen(name, evicted, writes, floor, responses);
+    }
+
+    private SessionState.Evicted evicted() throws IOException {
+        return new SessionState.Evicted(in.readLong(), in.readBoolean());
+    }
+
+    private List<Lease> leases() throws IOException {
+        var leases = new ArrayList<Lease>();
+        if (version > StateWriter.WITHOUT_LEASES) {
+            for (var left = in.readCount(); left > 0; left--) {
+                leases.add(new Lease(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
+            }
+        }
+        return leases;
+    }
+
+    /// Passes all pairs to `taker`.
+    void pairs(Consumer<KeyValue> taker) throws IOException {
+        if (hasHistory()) {
+            while (in.readBoolean()) {
+                taker.accept(pair());
+            }
+        } else {
+            for (var left = in.readLong(); left > 0; left--) {
+                taker.accept(pair());
+            }
+        }
+    }
+
+    /// Passes the pair after each change to `taker`.
+    void changes(Consumer<KeyValue> taker) throws IOException {
+        while (hasHistory() && in.readBoolean()) {
+            var pair = pair();
+            if (pair.modRevision() > knownRevision) {
+                taker.accept(pair);
+            }
+        }
+    }
+
+    private KvResult result() throws IOException {
+        var kind = data.readByte();
+        var revision = in.readLong();
+        return switch (kind) {
+            case 'p' -> {
+                var previous = pairs();
+                yield new PutResult(revision, previous.isEmpty() ? null : previous.getFirst());
+            }
+            case 'd' -> new DeleteResult(revision, in.readLong(), pairs());
+            case 'r' -> {
+                var more = in.readBoolean();
+                var count = in.readLong();
+                yield new RangeResult(revision, pairs(), more, count);
+            }
+            case 't' -> {
+                var succeeded = in.readBoolean();
+                var results = new ArrayList<KvResult>();
+                for (var left = in.readCount(); left > 0; left--) {
+                    results.add(result());
+                }
+                yield new TxnResult(revision, succeeded, results);
+            }
+            case 'c' -> new CompactResult(revision);
+            case 'a' -> new AuthResult(revision);
+            case 'q' -> new SettingResult(revision);
+            case 'l' -> {
+                var ttlMillis = new ArrayList<Long>();
+                for (var left = in.readCount(); left > 0; left--) {
+                    ttlMillis.add(in.readLong());
+                }
+                yield new LeaseResult(revision, ttlMillis);
+            }
+            case 'x' -> new Rejected(revision, problem(data.readUTF()));
+            default -> throw new IOException("the snapshot holds an answer of an unknown kind");
+        };
+    }
+
+    private static Problem problem(String name) throws IOException {
+        try {
+            return Problem.valueOf(name);
+        } catch (IllegalArgumentException unknown) {
+            throw new IOException("the snapshot holds the unknown answer " + name, unknown);
+        }
+    }
+
+    private List<KeyValue> pairs() throws IOException {
+        var pairs = new ArrayList<KeyValue>();
+        for (var left = in.readCount(); left > 0; left--) {
+            pairs.add(pair());
+        }
+        return pairs;
+    }
+
+    private KeyValue pair() throws IOException {
+        return new KeyValue(
+                in.readBytes(),
+                in.readBytes(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                hasHistory() ? in.readLong() : 0,
+                version > StateWriter.WITHOUT_PLACES ? in.readInt() : 0);
+    }
+}

@@ -1,0 +1,63 @@
+package io.balsa.kv.store.snapshot;
+
+import io.balsa.kv.store.mvcc.MvccStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Consumer;
+
+/// Brings a store to the state of a snapshot.
+public final class StateRestoration {
+    private StateRestoration() {}
+
+    /// Replaces the content of `store`, and returns what else the snapshot holds.
+    ///
+    /// @param beforePublishing is called before readers of the change log see the new content
+    /// @throws IOException when no store can have written the snapshot. For a delta, the message
+    ///   begins with `SNAPSHOT_INSTALL_DELTA_DECODE` or `SNAPSHOT_INSTALL_DELTA_APPLY_DECODE`
+    public static StateHeader restore(
+            InputStream snapshot, MvccStore store, Consumer<StateHeader> beforePublishing)
+            throws IOException {
+        try {
+            var reader = new StateReader(snapshot);
+            var header = reader.header();
+            var restored =
+                    store.restore(
+                            header.revisions(),
+                            Pipeline.of(reader::pairs),
+                            Pipeline.of(reader::changes));
+            for (var delta = next(reader); delta != null; delta = next(reader)) {
+                redo(restored, reader);
+                restored.compact(delta.revisions());
+                header = delta;
+            }
+            beforePublishing.accept(header);
+            restored.finish(header.revisions(), header.leases());
+            return header;
+        } catch (RuntimeException senseless) {
+            throw new IOException("the snapshot makes no sense: " + senseless, senseless);
+        }
+    }
+
+    private static @Nullable StateHeader next(StateReader reader) throws IOException {
+        try {
+            return reader.delta();
+        } catch (IOException | RuntimeException failure) {
+            throw failed("SNAPSHOT_INSTALL_DELTA_DECODE", failure);
+        }
+    }
+
+    private static void redo(MvccStore.Restoration store, StateReader reader) throws IOException {
+        try {
+            store.redo(Pipeline.of(reader::changes));
+        } catch (IOException | RuntimeException failure) {
+            throw failed("SNAPSHOT_INSTALL_DELTA_APPLY_DECODE", failure);
+        }
+    }
+
+    private static IOException failed(String code, Exception failure) {
+        return new IOException(code + ": " + failure.getMessage(), failure);
+    }
+}

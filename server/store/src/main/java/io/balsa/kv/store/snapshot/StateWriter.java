@@ -1,0 +1,256 @@
+package io.balsa.kv.store.snapshot;
+
+import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.AuthResult;
+import io.balsa.kv.store.model.KvResult.CompactResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.SettingResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.mvcc.MvccStore.Source;
+import io.balsa.kv.store.session.SessionState;
+import io.balsa.kv.store.session.Sessions;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// Writes the content of a snapshot: a whole state, or a delta, which follows one. Pairs are in the
+/// order of their keys, and sessions in the order of their use, so equal states have equal bytes.
+/// [StateReader] reads it.
+///
+///     state = header
+///             the pairs at revision `compactedRevision`, each: 1 u8, pair; then 0 u8
+///             changes
+///     delta = 'D' u8, the revision that it continues u64, header, changes
+///
+///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
+///              groupVersion u32, refusesPuts u8, quota u64
+///              owners u32, each: name, evicted, tombstones u32, each: name
+///                                sessions u32, each: session
+///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
+///              users, roles: see [AuthStateFormat]
+///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
+///               responses u32, each: serial u64, result
+///     evicted = revision u64, hasLostTombstones u8
+///     changes = what each change left of its key: 1 u8, pair; then 0 u8. Those of a state begin
+///               with revision `changesFrom`, those of a delta after the one that it continues
+///     pair = key, value, createRevision u64, modRevision u64, version u64, lease u64, place u32
+///
+/// Numbers are big-endian; names, keys and values have their length, u32, in front. So each pair is
+/// written once, and reading it back is doing it all again.
+///
+/// Version 5 has no version of the group, and is written until there is one. Older versions are
+/// still read, but no longer written. Version 4 has no quota and no places.
+/// Version 3 has no users. Version 2 has no leases. Version 1 has no history, only the latest
+/// pairs, with their number (u64) before them.
+final class StateWriter {
+    static final int VERSION = 6;
+    static final int WITHOUT_GROUP_VERSION = 5;
+    static final int WITHOUT_PLACES = 4;
+    static final int WITHOUT_USERS = 3;
+    static final int WITHOUT_LEASES = 2;
+    static final int WITHOUT_HISTORY = 1;
+
+    /// The first byte of a delta.
+    static final int DELTA = 'D';
+
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /// What a pair in a list takes beside the bytes of its key and its value.
+    private static final int PAIR_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
+
+    private final DataOutputStream data;
+
+    /// Collects the pairs of a list, because a stream takes a lock for each of their numbers.
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+
+    StateWriter(OutputStream out) {
+        data = new DataOutputStream(out);
+    }
+
+    /// Begins a delta. Its header follows.
+    ///
+    /// @param before the revision that it continues
+    void delta(long before) throws IOException {
+        data.writeByte(DELTA);
+        data.writeLong(before);
+    }
+
+    void header(StateHeader header) throws IOException {
+        var groupVersion = header.groupVersion();
+        // Members with an older program can still read it until the group has a version.
+        data.writeInt(groupVersion == 0 ? WITHOUT_GROUP_VERSION : VERSION);
+        data.writeLong(header.revisions().last());
+        data.writeLong(header.revisions().compacted());
+        data.writeLong(header.revisions().changesFrom());
+        if (groupVersion > 0) {
+            data.writeInt(groupVersion);
+            data.writeBoolean(header.refusesPuts());
+        }
+        data.writeLong(header.quota());
+        data.writeInt(header.sessions().size());
+        for (var owner : header.sessions()) {
+            write(data, owner);
+        }
+        data.writeInt(header.leases().size());
+        for (var lease : header.leases()) {
+            data.writeLong(lease.id());
+            data.writeLong(lease.ttlMillis());
+            data.writeLong(lease.remainingMillis());
+            data.writeLong(lease.renewals());
+        }
+        AuthStateFormat.write(header.auth(), data);
+    }
+
+    /// A list of pairs, or of changes.
+    void list(Source pairs) throws IOException {
+        try {
+            pairs.forEach(this::next);
+            drain();
+            data.writeBoolean(false);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private void next(KeyValue pair) {
+        try {
+            var bytes = PAIR_BYTES + pair.bytes();
+            if (bytes > buffer.remaining()) {
+                drain();
+            }
+            if (bytes > buffer.remaining()) {
+                data.writeBoolean(true);
+                write(data, pair);
+            } else {
+                put(buffer.put((byte) 1), pair);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private void drain() throws IOException {
+        data.write(buffer.array(), 0, buffer.position());
+        buffer.clear();
+    }
+
+    void flush() throws IOException {
+        data.flush();
+    }
+
+    private static void write(DataOutputStream data, Sessions.Frozen owner) throws IOException {
+        write(data, Bytes.of(owner.owner()));
+        write(data, owner.evicted());
+        data.writeInt(owner.tombstones().size());
+        for (var name : owner.tombstones()) {
+            write(data, name);
+        }
+        data.writeInt(owner.sessions().size());
+        for (var session : owner.sessions()) {
+            write(data, session);
+        }
+    }
+
+    private static void write(DataOutputStream data, SessionState.Evicted evicted)
+            throws IOException {
+        data.writeLong(evicted.revision());
+        data.writeBoolean(evicted.hasLostTombstones());
+    }
+
+    private static void write(DataOutputStream data, SessionState.Frozen session)
+            throws IOException {
+        write(data, session.name());
+        write(data, session.beforeOpening());
+        data.writeLong(session.writes().lastRevision());
+        data.writeBoolean(session.writes().needsTombstone());
+        data.writeLong(session.floor());
+        data.writeInt(session.responses().size());
+        for (var answer : session.responses().entrySet()) {
+            data.writeLong(answer.getKey());
+            write(data, answer.getValue());
+        }
+    }
+
+    private static char kind(KvResult result) {
+        return switch (result) {
+            case PutResult _ -> 'p';
+            case DeleteResult _ -> 'd';
+            case RangeResult _ -> 'r';
+            case TxnResult _ -> 't';
+            case CompactResult _ -> 'c';
+            case AuthResult _ -> 'a';
+            case SettingResult _ -> 'q';
+            case LeaseResult _ -> 'l';
+            case Rejected _ -> 'x';
+        };
+    }
+
+    private static void write(DataOutputStream data, KvResult result) throws IOException {
+        data.writeByte(kind(result));
+        data.writeLong(result.revision());
+        switch (result) {
+            case PutResult(_, var previous) ->
+                    write(data, previous == null ? List.of() : List.of(previous));
+            case DeleteResult(_, var deleted, var previous) -> {
+                data.writeLong(deleted);
+                write(data, previous);
+            }
+            case RangeResult(_, var pairs, var more, var count) -> {
+                data.writeBoolean(more);
+                data.writeLong(count);
+                write(data, pairs);
+            }
+            case TxnResult(_, var succeeded, var results) -> {
+                data.writeBoolean(succeeded);
+                data.writeInt(results.size());
+                for (var inner : results) {
+                    write(data, inner);
+                }
+            }
+            case CompactResult _, AuthResult _, SettingResult _ -> {}
+            case LeaseResult(_, var ttlMillis) -> {
+                data.writeInt(ttlMillis.size());
+                for (var each : ttlMillis) {
+                    data.writeLong(each);
+                }
+            }
+            case Rejected(_, var problem) -> data.writeUTF(problem.name());
+        }
+    }
+
+    private static void write(DataOutputStream data, List<KeyValue> pairs) throws IOException {
+        data.writeInt(pairs.size());
+        for (var pair : pairs) {
+            write(data, pair);
+        }
+    }
+
+    private static void write(DataOutputStream data, KeyValue pair) throws IOException {
+        var bytes = ByteBuffer.allocate(Math.toIntExact(PAIR_BYTES + pair.bytes()));
+        put(bytes, pair);
+        data.write(bytes.array(), 0, bytes.position());
+    }
+
+    private static void put(ByteBuffer target, KeyValue pair) {
+        target.putInt(pair.key().size()).put(pair.key().array());
+        target.putInt(pair.value().size()).put(pair.value().array());
+        target.putLong(pair.createRevision()).putLong(pair.modRevision());
+        target.putLong(pair.version()).putLong(pair.lease()).putInt(pair.place());
+    }
+
+    private static void write(DataOutputStream data, Bytes bytes) throws IOException {
+        data.writeInt(bytes.size());
+        data.write(bytes.array());
+    }
+}

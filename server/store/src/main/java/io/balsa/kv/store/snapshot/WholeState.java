@@ -1,0 +1,30 @@
+package io.balsa.kv.store.snapshot;
+
+import io.balsa.kv.store.FrozenContent;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.kv.store.mvcc.ReadView;
+import io.balsa.raft.node.StateView;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+/// A store as it was at one moment.
+///
+/// @param stored called when this is on disk
+public record WholeState(StateHeader header, ReadView view, KeyChangeLog changes, Runnable stored)
+        implements StateView {
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        var writer = new StateWriter(out);
+        writer.header(header);
+        var content = new FrozenContent(view, changes, header.leases(), header.auth());
+        writer.list(content::pairs);
+        writer.list(taker -> changes.forEach(header.revisions().changesFrom(), taker));
+        writer.flush();
+    }
+
+    @Override
+    public void onStored() {
+        stored.run();
+    }
+}

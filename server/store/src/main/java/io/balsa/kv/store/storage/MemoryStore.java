@@ -1,0 +1,239 @@
+package io.balsa.kv.store.storage;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// An [OrderedStore] in memory: a list of sorted runs.
+///
+/// A frozen copy shares the runs. A run that belongs to a frozen copy is copied before its first
+/// change; its generation says whether it does.
+public final class MemoryStore extends SortedRunList implements OrderedStore {
+    private long size;
+    private long bytes;
+    private long digest;
+
+    /// The run where the latest search ended. A write often follows a read of the same key.
+    private int latest;
+
+    /// Increased whenever the store is frozen. Runs of earlier generations must not be changed.
+    private long generation;
+
+    /// The present pairs, if somebody asked for them since the latest change.
+    private @Nullable Moment frozen;
+
+    /// The number of pairs and bytes before each run, computed when needed. A transaction may count
+    /// a thousand ranges.
+    private long[] pairsBefore = {};
+
+    private long[] bytesBefore = {};
+    private boolean isSummedUp;
+
+    public MemoryStore() {
+        super(new ArrayList<>());
+    }
+
+    @Override
+    public long size() {
+        return size;
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return true;
+    }
+
+    @Override
+    public long digest() {
+        return digest;
+    }
+
+    @Override
+    long pairsBefore(int index) {
+        sumUp();
+        return pairsBefore[index];
+    }
+
+    @Override
+    long bytesBefore(int index) {
+        sumUp();
+        return bytesBefore[index];
+    }
+
+    private void sumUp() {
+        if (isSummedUp) {
+            return;
+        }
+        if (pairsBefore.length < runs.size()) {
+            pairsBefore = new long[2 * runs.size()];
+            bytesBefore = new long[2 * runs.size()];
+        }
+        for (var i = 1; i < runs.size(); i++) {
+            var run = runs.get(i - 1);
+            pairsBefore[i] = pairsBefore[i - 1] + run.size();
+            bytesBefore[i] = bytesBefore[i - 1] + run.bytes();
+        }
+        isSummedUp = true;
+    }
+
+    @Override
+    public void put(KeyValue pair) {
+        frozen = null;
+        isSummedUp = false;
+        if (runs.isEmpty()) {
+            runs.add(new SortedRun(generation));
+        }
+        var index = indexOfRun(pair.key());
+        var run = own(index);
+        digest -= run.digest();
+        var overwritten = run.put(pair);
+        digest += run.digest();
+        bytes += pair.bytes() - (overwritten == null ? 0 : overwritten.bytes());
+        size += overwritten == null ? 1 : 0;
+        if (run.isFull()) {
+            // Keys that come in order, as from a snapshot, fill the runs.
+            var last = run.size() - 1;
+            var isAtEnd = index == runs.size() - 1 && run.place(pair.key()) == last;
+            runs.add(index + 1, run.split(isAtEnd ? last : run.size() / 2));
+        }
+    }
+
+    @Override
+    public void remove(Bytes key) {
+        if (get(key) != null) {
+            var index = indexOfRun(key);
+            var place = runs.get(index).place(key);
+            remove(index, place, place + 1);
+            join(index);
+        }
+    }
+
+    /// Runs that are completely in the range are dropped without looking at their pairs.
+    @Override
+    public void removeAll(KeyRange keys) {
+        if (keys.isSingle()) {
+            remove(keys.key());
+            return;
+        }
+        if (count(keys) == 0) {
+            return;
+        }
+        var first = indexOfRun(keys.key());
+        var last = keys.isUnbounded() ? runs.size() - 1 : indexOfRun(keys.end());
+        var from = runs.get(first).place(keys.key());
+        var to = keys.isUnbounded() ? runs.get(last).size() : runs.get(last).place(keys.end());
+        if (first == last) {
+            remove(first, from, to);
+        } else {
+            remove(last, 0, to);
+            runs.subList(first + 1, last).forEach(this::discount);
+            runs.subList(first + 1, last).clear();
+            remove(first, from, runs.get(first).size());
+        }
+        join(first + 1);
+        join(first);
+    }
+
+    /// Removes the pairs between two places of a run, and the run itself if it is empty then.
+    private void remove(int index, int from, int to) {
+        frozen = null;
+        isSummedUp = false;
+        var run = runs.get(index);
+        if (from == 0 && to == run.size()) {
+            discount(run);
+            runs.remove(index);
+        } else if (from < to) {
+            discount(run);
+            var rest = own(index);
+            rest.remove(from, to);
+            size += rest.size();
+            bytes += rest.bytes();
+            digest += rest.digest();
+        }
+    }
+
+    private void discount(SortedRun run) {
+        size -= run.size();
+        bytes -= run.bytes();
+        digest -= run.digest();
+    }
+
+    /// Merges this run with the one before it if both are small.
+    private void join(int index) {
+        if (index > 0 && index < runs.size() && runs.get(index - 1).hasRoomFor(runs.get(index))) {
+            own(index - 1).append(runs.get(index));
+            runs.remove(index);
+        }
+    }
+
+    @Override
+    public LatestPairs freeze() {
+        if (frozen == null) {
+            frozen = new Moment(List.of(runs.toArray(SortedRun[]::new)), size, bytes);
+            generation++;
+        }
+        return frozen;
+    }
+
+    @Override
+    public void clear() {
+        frozen = null;
+        isSummedUp = false;
+        runs.clear();
+        size = 0;
+        bytes = 0;
+        digest = 0;
+        latest = 0;
+    }
+
+    /// The run at `index`, ready to be changed.
+    private SortedRun own(int index) {
+        var run = runs.get(index);
+        if (run.generation() != generation) {
+            run = run.copy(generation);
+            runs.set(index, run);
+        }
+        return run;
+    }
+
+    @Override
+    int indexOfRun(Bytes key) {
+        if (latest >= runs.size()
+                || (latest > 0 && runs.get(latest).isAfter(key))
+                || (latest + 1 < runs.size() && !runs.get(latest + 1).isAfter(key))) {
+            latest = super.indexOfRun(key);
+        }
+        return latest;
+    }
+
+    private static final class Moment extends SortedRunList {
+        private final long size;
+        private final long bytes;
+
+        Moment(List<SortedRun> runs, long size, long bytes) {
+            super(runs);
+            this.size = size;
+            this.bytes = bytes;
+        }
+
+        @Override
+        public long size() {
+            return size;
+        }
+
+        @Override
+        public long bytes() {
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.balsa.kv.store.storage;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StateHash;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+
+/// Pairs with neighbouring keys, in order.
+final class SortedRun {
+    private static final int PAIRS_MAX = 512;
+
+    /// The keys of `pairs`, for faster searches.
+    private final byte[][] keys = new byte[PAIRS_MAX][];
+
+    private final @Nullable KeyValue[] pairs = new KeyValue[PAIRS_MAX];
+    private final long generation;
+    private int size;
+    private long bytes;
+    private long digest;
+
+    /// No pair in this run was written later.
+    private long newestRevision;
+
+    /// Where the latest search ended. Only a hint: other threads may search at the same time.
+    private int latest;
+
+    /// @param generation the store's generation in which the run may be changed
+    SortedRun(long generation) {
+        this.generation = generation;
+    }
+
+    long generation() {
+        return generation;
+    }
+
+    /// The same pairs in a run that may be changed in another generation.
+    SortedRun copy(long generation) {
+        var copy = new SortedRun(generation);
+        copy.append(this);
+        copy.latest = latest;
+        return copy;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /// Bytes of all keys and values.
+    long bytes() {
+        return bytes;
+    }
+
+    /// The sum of the hashes of its pairs.
+    long digest() {
+        return digest;
+    }
+
+    /// The bytes of all keys and values before a place.
+    long bytesBefore(int place) {
+        var sum = 0L;
+        for (var i = 0; i < place; i++) {
+            sum += at(i).bytes();
+        }
+        return sum;
+    }
+
+    /// The number of pairs between two places that were not written after `revision`.
+    int countUntil(long revision, int from, int to) {
+        if (newestRevision <= revision) {
+            return to - from;
+        }
+        var count = 0;
+        for (var i = from; i < to; i++) {
+            count += at(i).modRevision() <= revision ? 1 : 0;
+        }
+        return count;
+    }
+
+    boolean isFull() {
+        return size == PAIRS_MAX;
+    }
+
+    KeyValue at(int place) {
+        return requireNonNull(pairs[place]);
+    }
+
+    /// Are all its keys after this one?
+    boolean isAfter(Bytes key) {
+        return compare(0, key) > 0;
+    }
+
+    @Nullable KeyValue get(Bytes key) {
+        var place = place(key);
+        return has(key, place) ? at(place) : null;
+    }
+
+    /// Puts a pair in its place. Returns the replaced pair, if any.
+    @Nullable KeyValue put(KeyValue pair) {
+        var place = place(pair.key());
+        var overwritten = has(pair.key(), place) ? at(place) : null;
+        if (overwritten == null) {
+            System.arraycopy(keys, place, keys, place + 1, size - place);
+            System.arraycopy(pairs, place, pairs, place + 1, size - place);
+            keys[place] = pair.key().array();
+            size++;
+        } else {
+            bytes -= overwritten.bytes();
+            digest -= StateHash.of(overwritten);
+        }
+        pairs[place] = pair;
+        newestRevision = Math.max(newestRevision, pair.modRevision());
+        bytes += pair.bytes();
+        digest += StateHash.of(pair);
+        return overwritten;
+    }
+
+    /// Removes the pairs between two places.
+    void remove(int from, int to) {
+        for (var i = from; i < to; i++) {
+            bytes -= at(i).bytes();
+            digest -= StateHash.of(at(i));
+        }
+        System.arraycopy(keys, to, keys, from, size - to);
+        System.arraycopy(pairs, to, pairs, from, size - to);
+        cut(size - (to - from));
+    }
+
+    /// Removes everything after the first `rest` places.
+    private void cut(int rest) {
+        Arrays.fill(keys, rest, size, null);
+        Arrays.fill(pairs, rest, size, null);
+        size = rest;
+    }
+
+    /// Keeps the first `left` pairs, and returns the others.
+    SortedRun split(int left) {
+        var rest = new SortedRun(generation);
+        rest.size = size - left;
+        rest.newestRevision = newestRevision;
+        System.arraycopy(keys, left, rest.keys, 0, rest.size);
+        System.arraycopy(pairs, left, rest.pairs, 0, rest.size);
+        rest.bytes = rest.bytesBefore(rest.size);
+        bytes -= rest.bytes;
+        for (var i = 0; i < rest.size; i++) {
+            rest.digest += StateHash.of(rest.at(i));
+        }
+        digest -= rest.digest;
+        cut(left);
+        return rest;
+    }
+
+    /// Would both runs together fill at most half a run?
+    boolean hasRoomFor(SortedRun next) {
+        return size + next.size <= PAIRS_MAX / 2;
+    }
+
+    /// Adds the pairs of the next run at the end.
+    void append(SortedRun next) {
+        System.arraycopy(next.keys, 0, keys, size, next.size);
+        System.arraycopy(next.pairs, 0, pairs, size, next.size);
+        size += next.size;
+        newestRevision = Math.max(newestRevision, next.newestRevision);
+        bytes += next.bytes;
+        digest += next.digest;
+    }
+
+    /// The place of the first key that is not before `key`, or the size if there is none.
+    int place(Bytes key) {
+        // A write follows the read of its key, and a snapshot has one key after the other.
+        var hint = Math.min(latest, size);
+        var isLater = hint < size && compare(hint, key) < 0;
+        var low = isLater ? hint + 1 : 0;
+        var high = isLater ? size : hint;
+        var middle = isLater ? low : high - 1;
+        while (low < high) {
+            if (compare(middle, key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+            middle = (low + high) >>> 1;
+        }
+        latest = low;
+        return low;
+    }
+
+    private boolean has(Bytes key, int place) {
+        return place < size && Arrays.equals(keys[place], key.array());
+    }
+
+    private int compare(int place, Bytes key) {
+        return Arrays.compareUnsigned(keys[place], key.array());
+    }
+}

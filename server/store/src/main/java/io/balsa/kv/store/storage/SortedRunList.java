@@ -1,0 +1,146 @@
+package io.balsa.kv.store.storage;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// A list of sorted runs, each with some hundred pairs, and how to search it.
+///
+/// A search halves its way to the run and then through it. Counting a range adds up the sizes of
+/// the runs between its ends, which a tree of single pairs cannot do: that is what makes the count
+/// that each range answer carries cheap.
+abstract class SortedRunList implements LatestPairs {
+    /// In the order of their keys, none of them empty.
+    final List<SortedRun> runs;
+
+    SortedRunList(List<SortedRun> runs) {
+        this.runs = runs;
+    }
+
+    /// The number of all pairs.
+    public abstract long size();
+
+    /// Bytes of all keys and values.
+    public abstract long bytes();
+
+    @Override
+    public @Nullable KeyValue get(Bytes key) {
+        return runs.isEmpty() ? null : runs.get(indexOfRun(key)).get(key);
+    }
+
+    @Override
+    public long count(KeyRange keys) {
+        if (keys.isSingle()) {
+            return get(keys.key()) == null ? 0 : 1;
+        }
+        if (keys.isEmpty()) {
+            return 0;
+        }
+        return (keys.isUnbounded() ? size() : countBefore(keys.end())) - countBefore(keys.key());
+    }
+
+    @Override
+    public long countUntil(long revision, KeyRange keys) {
+        if (keys.isSingle()) {
+            var pair = get(keys.key());
+            return pair != null && pair.modRevision() <= revision ? 1 : 0;
+        }
+        if (keys.isEmpty() || runs.isEmpty()) {
+            return 0;
+        }
+        var count = 0L;
+        var first = indexOfRun(keys.key());
+        var last = keys.isUnbounded() ? runs.size() - 1 : indexOfRun(keys.end());
+        for (var i = first; i <= last; i++) {
+            var run = runs.get(i);
+            var from = i == first ? run.place(keys.key()) : 0;
+            var isWhole = i < last || keys.isUnbounded();
+            count += run.countUntil(revision, from, isWhole ? run.size() : run.place(keys.end()));
+        }
+        return count;
+    }
+
+    @Override
+    public long bytes(KeyRange keys) {
+        if (keys.isSingle()) {
+            var pair = get(keys.key());
+            return pair == null ? 0 : pair.bytes();
+        }
+        if (keys.isEmpty()) {
+            return 0;
+        }
+        return (keys.isUnbounded() ? bytes() : bytesBefore(keys.end())) - bytesBefore(keys.key());
+    }
+
+    @Override
+    public void scan(KeyRange keys, Visitor visitor) {
+        if (keys.isEmpty() || runs.isEmpty()) {
+            return;
+        }
+        var index = indexOfRun(keys.key());
+        var place = runs.get(index).place(keys.key());
+        for (; index < runs.size(); index++, place = 0) {
+            var run = runs.get(index);
+            for (; place < run.size(); place++) {
+                var pair = run.at(place);
+                if (!keys.contains(pair.key()) || !visitor.visit(pair)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private long countBefore(Bytes key) {
+        if (runs.isEmpty()) {
+            return 0;
+        }
+        var index = indexOfRun(key);
+        return pairsBefore(index) + runs.get(index).place(key);
+    }
+
+    /// The number of pairs in all runs before one.
+    long pairsBefore(int index) {
+        var count = 0L;
+        for (var i = 0; i < index; i++) {
+            count += runs.get(i).size();
+        }
+        return count;
+    }
+
+    private long bytesBefore(Bytes key) {
+        if (runs.isEmpty()) {
+            return 0;
+        }
+        var index = indexOfRun(key);
+        var run = runs.get(index);
+        return bytesBefore(index) + run.bytesBefore(run.place(key));
+    }
+
+    /// The bytes of the pairs in all runs before one.
+    long bytesBefore(int index) {
+        var bytes = 0L;
+        for (var i = 0; i < index; i++) {
+            bytes += runs.get(i).bytes();
+        }
+        return bytes;
+    }
+
+    /// The run in which `key` is or belongs: the last one that does not begin after it.
+    int indexOfRun(Bytes key) {
+        var low = 1;
+        var high = runs.size();
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (!runs.get(middle).isAfter(key)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+}

@@ -1,0 +1,286 @@
+package io.balsa.kv.store.storage.rocksdb;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.storage.OrderedPairs.Visitor;
+import io.balsa.kv.store.storage.rocksdb.SectionList.PairMeasure;
+
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.CompressionType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.RocksObject;
+import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/// A RocksDB database with pairs. It survives no restart, so it has no write-ahead log.
+///
+/// A value is stored as createRevision, modRevision, version, lease (8 bytes each), place (4) and
+/// the value itself.
+final class PairDatabase implements AutoCloseable {
+    private static final int HEADER_BYTES = 4 * Long.BYTES + Integer.BYTES;
+    private static final int CACHE_BYTES = 64 << 20;
+    private static final int BUFFER_BYTES = 32 << 20;
+    private static final double FILTER_BITS = 10;
+
+    /// Writes go on in the others while one is written to a busy disk.
+    private static final int BUFFERS = 4;
+
+    /// Files reach the disk in such pieces, so that a sync of the Raft log waits for little.
+    private static final int SYNC_BYTES = 1 << 20;
+
+    private final Cleaner cleaner = Cleaner.create();
+    private final List<RocksObject> parts;
+    private final WriteOptions unlogged;
+    private final ReadOptions reading;
+    private final RocksDB rocks;
+
+    /// Shared by those who use the database. Closing it needs the lock for itself alone, because
+    /// RocksDB would crash the process otherwise.
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
+    private boolean isClosed;
+
+    private PairDatabase(
+            RocksDB rocks, WriteOptions unlogged, ReadOptions reading, List<RocksObject> parts) {
+        this.rocks = rocks;
+        this.unlogged = unlogged;
+        this.reading = reading;
+        this.parts = parts;
+    }
+
+    /// @param folder empty or missing
+    static PairDatabase create(Path folder, boolean compresses) throws IOException {
+        RocksDB.loadLibrary();
+        var cache = new LRUCache(CACHE_BYTES);
+        var filter = new BloomFilter(FILTER_BITS);
+        var options =
+                new Options()
+                        .setCreateIfMissing(true)
+                        .setErrorIfExists(true)
+                        .setWriteBufferSize(BUFFER_BYTES)
+                        .setMaxWriteBufferNumber(BUFFERS)
+                        .setBytesPerSync(SYNC_BYTES)
+                        .setCompressionType(
+                                compresses
+                                        ? CompressionType.LZ4_COMPRESSION
+                                        : CompressionType.NO_COMPRESSION)
+                        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                        .setTableFormatConfig(
+                                new BlockBasedTableConfig()
+                                        .setBlockCache(cache)
+                                        .setFilterPolicy(filter));
+        var unlogged = new WriteOptions().setDisableWAL(true);
+        var reading = new ReadOptions();
+        var parts = new ArrayList<RocksObject>(List.of(reading, unlogged, options, filter, cache));
+        try {
+            var rocks = RocksDB.open(options, folder.toString());
+            return new PairDatabase(rocks, unlogged, reading, parts);
+        } catch (RocksDBException failure) {
+            parts.forEach(RocksObject::close);
+            throw new IOException("RocksDB: " + failure.getMessage(), failure);
+        }
+    }
+
+    /// What a failing disk lets fail.
+    @FunctionalInterface
+    private interface Deed<T extends @Nullable Object> {
+        T run() throws RocksDBException;
+    }
+
+    /// Keeps the database open meanwhile.
+    ///
+    /// @throws UncheckedIOException when the disk fails or is full; the member stops then
+    private <T extends @Nullable Object> T use(Deed<T> deed) {
+        lock.readLock().lock();
+        try {
+            if (isClosed) {
+                throw new IllegalStateException("the store is closed");
+            }
+            return deed.run();
+        } catch (RocksDBException failure) {
+            throw new UncheckedIOException(
+                    new IOException("RocksDB: " + failure.getMessage(), failure));
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /// @param moment null for the present
+    @Nullable KeyValue get(Bytes key, @Nullable Moment moment) {
+        try {
+            var value = use(() -> rocks.get(options(moment), key.array()));
+            return value == null ? null : pair(key, value);
+        } finally {
+            Reference.reachabilityFence(moment);
+        }
+    }
+
+    private ReadOptions options(@Nullable Moment moment) {
+        return moment == null ? reading : moment.options;
+    }
+
+    private static KeyValue pair(Bytes key, byte[] stored) {
+        var header = ByteBuffer.wrap(stored);
+        return new KeyValue(
+                key,
+                Bytes.owning(Arrays.copyOfRange(stored, HEADER_BYTES, stored.length)),
+                header.getLong(),
+                header.getLong(),
+                header.getLong(),
+                header.getLong(),
+                header.getInt());
+    }
+
+    private static byte[] stored(KeyValue pair) {
+        return ByteBuffer.allocate(HEADER_BYTES + pair.value().size())
+                .putLong(pair.createRevision())
+                .putLong(pair.modRevision())
+                .putLong(pair.version())
+                .putLong(pair.lease())
+                .putInt(pair.place())
+                .put(pair.value().array())
+                .array();
+    }
+
+    void put(KeyValue pair) {
+        use(() -> {
+            rocks.put(unlogged, pair.key().array(), stored(pair));
+            return pair;
+        });
+    }
+
+    /// Deletes a key when `batch` is written.
+    void delete(WriteBatch batch, Bytes key) {
+        use(() -> {
+            batch.delete(key.array());
+            return batch;
+        });
+    }
+
+    void write(WriteBatch batch) {
+        use(() -> {
+            rocks.write(unlogged, batch);
+            return batch;
+        });
+    }
+
+    void scan(KeyRange keys, @Nullable Moment moment, Visitor visitor) {
+        iterate(
+                keys,
+                moment,
+                (key, pairs) -> visitor.visit(pair(Bytes.owning(key), pairs.value())));
+    }
+
+    long measure(KeyRange keys, @Nullable Moment moment, PairMeasure measure) {
+        var sum = new long[1];
+        var header = new byte[HEADER_BYTES];
+        iterate(
+                keys,
+                moment,
+                (key, pairs) -> {
+                    var bytes = pairs.value(header) - HEADER_BYTES + key.length;
+                    sum[0] += measure.of(ByteBuffer.wrap(header).getLong(Long.BYTES), bytes);
+                    return true;
+                });
+        return sum[0];
+    }
+
+    /// Looks at the pair where an iterator stands.
+    @FunctionalInterface
+    private interface Step {
+        /// Returns true to go on.
+        boolean look(byte[] key, RocksIterator pairs);
+    }
+
+    private void iterate(KeyRange keys, @Nullable Moment moment, Step step) {
+        use(() -> {
+            try (var pairs = rocks.newIterator(options(moment))) {
+                var isMore = true;
+                for (pairs.seek(keys.key().array()); isMore && pairs.isValid(); pairs.next()) {
+                    var key = pairs.key();
+                    isMore = keys.contains(Bytes.owning(key)) && step.look(key, pairs);
+                }
+                pairs.status();
+                return keys;
+            } finally {
+                Reference.reachabilityFence(moment);
+            }
+        });
+    }
+
+    /// The pairs as they are now. RocksDB keeps them until nobody refers to the moment any more.
+    Moment freeze() {
+        return use(() -> {
+            var moment = new Moment(rocks.getSnapshot());
+            cleaner.register(moment, new Release(this, moment.snapshot, moment.options));
+            return moment;
+        });
+    }
+
+    /// The pairs at one moment.
+    static final class Moment {
+        private final Snapshot snapshot;
+        private final ReadOptions options;
+
+        Moment(Snapshot snapshot) {
+            this.snapshot = snapshot;
+            this.options = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
+        }
+    }
+
+    private record Release(PairDatabase database, Snapshot snapshot, ReadOptions options)
+            implements Runnable {
+        @Override
+        public void run() {
+            database.release(snapshot, options);
+        }
+    }
+
+    private void release(Snapshot snapshot, ReadOptions options) {
+        lock.readLock().lock();
+        try {
+            options.close();
+            if (!isClosed) {
+                rocks.releaseSnapshot(snapshot);
+            }
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.writeLock().lock();
+        try {
+            if (!isClosed) {
+                isClosed = true;
+                rocks.close();
+                parts.forEach(RocksObject::close);
+            }
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+}

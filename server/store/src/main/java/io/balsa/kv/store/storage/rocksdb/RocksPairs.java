@@ -1,0 +1,242 @@
+package io.balsa.kv.store.storage.rocksdb;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StateHash;
+import io.balsa.kv.store.storage.LatestPairs;
+import io.balsa.kv.store.storage.OrderedStore;
+
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.WriteBatch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// An [OrderedStore] in RocksDB, for data that does not fit into memory.
+///
+/// In memory there is a list of sections: where each begins, and how much is in it. So counting a
+/// range reads only the sections at its ends.
+public final class RocksPairs extends SectionList implements OrderedStore, AutoCloseable {
+    private final PairDatabase database;
+    private long size;
+    private long bytes;
+    private long digest;
+
+    /// Of all pairs so far, also those that are gone.
+    private volatile long largestPair;
+
+    /// The present pairs, if somebody asked for them since the latest change.
+    private @Nullable Moment frozen;
+
+    /// The pair that was read last. A write often follows a read of the same key.
+    private @Nullable KeyValue latest;
+
+    /// No key is after this one. A snapshot has its keys in order, so they need not be looked for.
+    private Bytes greatest = Bytes.EMPTY;
+
+    private RocksPairs(PairDatabase database) {
+        super(new ArrayList<>());
+        this.database = database;
+    }
+
+    /// Creates an empty store. It is of no use after a restart.
+    ///
+    /// @param folder empty or missing
+    public static RocksPairs create(Path folder, boolean compresses) throws IOException {
+        return new RocksPairs(PairDatabase.create(folder, compresses));
+    }
+
+    @Override
+    public @Nullable KeyValue get(Bytes key) {
+        if (latest == null || !latest.key().equals(key)) {
+            latest = key.compareTo(greatest) > 0 ? null : database.get(key, null);
+        }
+        return latest;
+    }
+
+    @Override
+    public long size() {
+        return size;
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return false;
+    }
+
+    @Override
+    public long largestPairOnDisk() {
+        return largestPair;
+    }
+
+    @Override
+    public long digest() {
+        return digest;
+    }
+
+    @Override
+    public void scan(KeyRange keys, Visitor visitor) {
+        database.scan(keys, null, visitor);
+    }
+
+    @Override
+    long measure(KeyRange keys, PairMeasure measure) {
+        return database.measure(keys, null, measure);
+    }
+
+    @Override
+    public void put(KeyValue pair) {
+        var old = get(pair.key());
+        frozen = null;
+        latest = null;
+        database.put(pair);
+        latest = pair;
+        if (old != null) {
+            discount(old);
+        }
+        size++;
+        bytes += pair.bytes();
+        if (pair.bytes() > largestPair) {
+            largestPair = pair.bytes();
+        }
+        digest += StateHash.of(pair);
+        if (sections.isEmpty()) {
+            sections.add(Section.beginningAt(Bytes.EMPTY));
+        }
+        if (pair.key().compareTo(greatest) > 0) {
+            greatest = pair.key();
+            if (sections.getLast().isHalfFull()) { // To split it later, it would have to be read.
+                sections.add(Section.beginningAt(greatest));
+            }
+        }
+        var index = indexOfSection(pair.key());
+        var section = sections.get(index).with(pair);
+        sections.set(index, section);
+        if (section.isFull()) {
+            split(index);
+        }
+    }
+
+    /// Takes a pair that is overwritten or removed off all sums.
+    private void discount(KeyValue old) {
+        size--;
+        bytes -= old.bytes();
+        digest -= StateHash.of(old);
+        var index = indexOfSection(old.key());
+        sections.set(index, sections.get(index).without(old));
+    }
+
+    private void split(int index) {
+        var whole = sections.get(index);
+        var parts = new ArrayList<Section>(List.of(Section.beginningAt(whole.first())));
+        scan(
+                range(index),
+                pair -> {
+                    if (parts.size() == 1 && 2 * parts.getFirst().size() >= whole.size()) {
+                        parts.add(Section.beginningAt(pair.key()));
+                    }
+                    parts.set(parts.size() - 1, parts.getLast().with(pair));
+                    return true;
+                });
+        sections.remove(index);
+        sections.addAll(index, parts);
+    }
+
+    @Override
+    public void remove(Bytes key) {
+        removeAll(KeyRange.of(key));
+    }
+
+    @Override
+    public void removeAll(KeyRange keys) {
+        try (var batch = new WriteBatch()) {
+            var first = sections.isEmpty() ? 0 : indexOfSection(keys.key());
+            scan(
+                    keys,
+                    pair -> {
+                        database.delete(batch, pair.key());
+                        discount(pair);
+                        return true;
+                    });
+            if (batch.count() > 0) {
+                frozen = null;
+                latest = null;
+                database.write(batch);
+                join(first, keys);
+            }
+        }
+    }
+
+    /// Joins small sections from one on, as far as `keys` reach.
+    private void join(int first, KeyRange keys) {
+        var index = Math.max(first, 1);
+        while (index < sections.size()
+                && (index <= first + 1 || isReached(sections.get(index).first(), keys))) {
+            var before = sections.get(index - 1);
+            if (before.hasRoomFor(sections.get(index))) {
+                sections.set(index - 1, before.joinedWith(sections.remove(index)));
+            } else {
+                index++;
+            }
+        }
+    }
+
+    private static boolean isReached(Bytes key, KeyRange keys) {
+        return keys.isUnbounded() || (!keys.isSingle() && key.compareTo(keys.end()) <= 0);
+    }
+
+    @Override
+    public LatestPairs freeze() {
+        if (frozen == null) {
+            frozen = new Moment(List.copyOf(sections), database);
+        }
+        return frozen;
+    }
+
+    @Override
+    public void clear() {
+        removeAll(KeyRange.ALL);
+        sections.clear();
+        greatest = Bytes.EMPTY;
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+
+    /// The pairs at one moment.
+    private static final class Moment extends SectionList {
+        private final PairDatabase database;
+        private final PairDatabase.Moment moment;
+
+        Moment(List<Section> sections, PairDatabase database) {
+            super(sections);
+            this.database = database;
+            this.moment = database.freeze();
+        }
+
+        @Override
+        public @Nullable KeyValue get(Bytes key) {
+            return database.get(key, moment);
+        }
+
+        @Override
+        public void scan(KeyRange keys, Visitor visitor) {
+            database.scan(keys, moment, visitor);
+        }
+
+        @Override
+        long measure(KeyRange keys, PairMeasure measure) {
+            return database.measure(keys, moment, measure);
+        }
+    }
+}

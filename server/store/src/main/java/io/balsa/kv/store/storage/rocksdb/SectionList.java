@@ -1,0 +1,112 @@
+package io.balsa.kv.store.storage.rocksdb;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.storage.LatestPairs;
+
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/// Pairs in sections, and how to count them.
+abstract class SectionList implements LatestPairs {
+    /// Stands for a section that must be read.
+    private static final long UNKNOWN = -1;
+
+    /// In the order of their keys. The first one begins before all keys.
+    final List<Section> sections;
+
+    SectionList(List<Section> sections) {
+        this.sections = sections;
+    }
+
+    /// Passes the revision and the size of each pair of a range to `measure`, and adds up what it
+    /// returns. Does not read the values.
+    abstract long measure(KeyRange keys, PairMeasure measure);
+
+    /// What a pair contributes to a sum.
+    @FunctionalInterface
+    interface PairMeasure {
+        /// What one pair contributes.
+        ///
+        /// @param bytes of key and value
+        long of(long modRevision, long bytes);
+    }
+
+    @Override
+    public long count(KeyRange keys) {
+        return sum(keys, Section::size, (_, _) -> 1);
+    }
+
+    @Override
+    public long bytes(KeyRange keys) {
+        return sum(keys, Section::bytes, (_, bytes) -> bytes);
+    }
+
+    @Override
+    public long countUntil(long revision, KeyRange keys) {
+        return sum(
+                keys,
+                section -> section.newest() <= revision ? section.size() : UNKNOWN,
+                (modRevision, _) -> modRevision <= revision ? 1 : 0);
+    }
+
+    private long sum(KeyRange keys, ToLongFunction<Section> whole, PairMeasure each) {
+        if (keys.isSingle()) {
+            var pair = get(keys.key());
+            return pair == null ? 0 : each.of(pair.modRevision(), pair.bytes());
+        }
+        if (keys.isEmpty() || sections.isEmpty()) {
+            return 0;
+        }
+        var sum = 0L;
+        for (var i = indexOfSection(keys.key()); i < sections.size(); i++) {
+            var section = sections.get(i);
+            if (!keys.isUnbounded() && section.first().compareTo(keys.end()) >= 0) {
+                break;
+            }
+            var known = isWithin(i, keys) ? whole.applyAsLong(section) : UNKNOWN;
+            sum += known == UNKNOWN ? measure(common(i, keys), each) : known;
+        }
+        return sum;
+    }
+
+    private boolean isWithin(int index, KeyRange keys) {
+        return keys.key().compareTo(sections.get(index).first()) <= 0
+                && (keys.isUnbounded()
+                        || (index + 1 < sections.size()
+                                && sections.get(index + 1).first().compareTo(keys.end()) <= 0));
+    }
+
+    /// The keys of a section.
+    final KeyRange range(int index) {
+        var first = sections.get(index).first();
+        return index + 1 < sections.size()
+                ? new KeyRange(first, sections.get(index + 1).first())
+                : KeyRange.from(first);
+    }
+
+    /// The keys of a section that are in `keys`, too.
+    private KeyRange common(int index, KeyRange keys) {
+        var range = range(index);
+        var first = range.key().compareTo(keys.key()) < 0 ? keys.key() : range.key();
+        var isOver =
+                range.isUnbounded()
+                        || (!keys.isUnbounded() && keys.end().compareTo(range.end()) < 0);
+        return new KeyRange(first, isOver ? keys.end() : range.end());
+    }
+
+    /// The section in which `key` is or belongs.
+    final int indexOfSection(Bytes key) {
+        var low = 1;
+        var high = sections.size();
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (sections.get(middle).first().compareTo(key) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+}

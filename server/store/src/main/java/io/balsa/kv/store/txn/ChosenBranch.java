@@ -1,0 +1,124 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.Attribute;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.OfValue;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.mvcc.WorkBudget;
+import io.balsa.kv.store.storage.OrderedPairs;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The branches that a transaction takes, chosen before it writes anything.
+///
+/// @param inner the branches of the nested transactions among `operations`, in order
+record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBranch> inner) {
+    /// Comparing this many bytes of values takes as long as looking at another key.
+    static final int KEY_BYTES = 256;
+
+    private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
+
+    /// Meaningless if `budget` was not enough.
+    static ChosenBranch of(Txn txn, OrderedPairs pairs, WorkBudget budget) {
+        var succeeded = txn.compares().stream().allMatch(compare -> holds(compare, pairs, budget));
+        var operations = succeeded ? txn.success() : txn.failure();
+        var inner = new ArrayList<ChosenBranch>();
+        for (var operation : operations) {
+            if (operation instanceof Txn nested) {
+                inner.add(of(nested, pairs, budget));
+            }
+        }
+        return new ChosenBranch(succeeded, operations, inner);
+    }
+
+    /// The operations to carry out, without the transactions that contain them.
+    List<Operation> path() {
+        var path = new ArrayList<Operation>();
+        var ahead = inner.iterator();
+        for (var operation : operations) {
+            if (operation instanceof Txn) {
+                path.addAll(ahead.next().path());
+            } else {
+                path.add(operation);
+            }
+        }
+        return path;
+    }
+
+    /// The largest cost of evaluating a compare, in keys.
+    static long cost(Compare compare, OrderedPairs pairs) {
+        var count = pairs.count(compare.keys());
+        return 1
+                + count
+                + RangeExecution.bytesToLoad(pairs, compare.keys(), count) / KEY_BYTES
+                + switch (compare) {
+                    case OfNumber _ -> 0;
+                    case OfValue(var keys, _, var operand) ->
+                            Math.min(pairs.bytes(keys), count * operand.size()) / KEY_BYTES;
+                };
+    }
+
+    private static boolean holds(Compare compare, OrderedPairs pairs, WorkBudget budget) {
+        var audit = new Audit(compare, budget);
+        pairs.scan(compare.keys(), audit);
+        return budget.look(1) && audit.passed();
+    }
+
+    /// The cost of comparing a pair, in keys.
+    private static long cost(Compare compare, KeyValue pair) {
+        return switch (compare) {
+            case OfNumber _ -> 1;
+            case OfValue(_, _, var operand) ->
+                    1 + Math.min(pair.value().size(), operand.size()) / KEY_BYTES;
+        };
+    }
+
+    private static boolean holds(Compare compare, KeyValue pair) {
+        return switch (compare) {
+            case OfNumber(_, var attribute, var relation, var operand) ->
+                    relation.holds(Long.compare(number(pair, attribute), operand));
+            case OfValue(_, var relation, var operand) ->
+                    relation.holds(pair.value().compareTo(operand));
+        };
+    }
+
+    private static long number(KeyValue pair, Attribute attribute) {
+        return switch (attribute) {
+            case VERSION -> pair.version();
+            case CREATE_REVISION -> pair.createRevision();
+            case MOD_REVISION -> pair.modRevision();
+            case LEASE -> pair.lease();
+        };
+    }
+
+    /// Looks for a pair for which a compare is false.
+    private static final class Audit implements OrderedPairs.Visitor {
+        private final Compare compare;
+        private final WorkBudget budget;
+        private boolean sawPairs;
+        private boolean allHold = true;
+
+        Audit(Compare compare, WorkBudget budget) {
+            this.compare = compare;
+            this.budget = budget;
+        }
+
+        boolean passed() {
+            return sawPairs ? allHold : compare instanceof OfNumber && holds(compare, ABSENT);
+        }
+
+        @Override
+        public boolean visit(KeyValue pair) {
+            sawPairs = true;
+            allHold =
+                    budget.look(Math.max(cost(compare, pair), WorkBudget.cost(pair)))
+                            && holds(compare, pair);
+            return allHold;
+        }
+    }
+}

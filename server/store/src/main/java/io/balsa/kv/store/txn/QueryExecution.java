@@ -1,0 +1,112 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.MvccStore;
+import io.balsa.kv.store.mvcc.ReadView;
+import io.balsa.kv.store.mvcc.WorkBudget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+
+/// Carries out a read-only operation, on pairs that do not change meanwhile.
+public final class QueryExecution {
+    /// A query that looks at no more keys takes microseconds, so it can run where others wait.
+    static final long QUICK_KEYS_MAX = 1_024;
+
+    private final ReadView view;
+    private final WorkBudget budget;
+
+    private QueryExecution(ReadView view, WorkBudget budget) {
+        this.view = view;
+        this.budget = budget;
+    }
+
+    public static KvResult run(Operation query, ReadView view, WorkLimits limits) {
+        var budget =
+                query instanceof Txn
+                        ? WorkBudget.of(limits)
+                        : new WorkBudget(Long.MAX_VALUE, limits.answerBytesMax());
+        var result = new QueryExecution(view, budget).run(query);
+        var problem = budget.problem();
+        return problem == null ? result : new Rejected(view.revision(), problem);
+    }
+
+    /// The latest changes of a key: see [io.balsa.kv.store.KvStore#history].
+    public static KvResult history(MvccStore store, Bytes key, int changesMax, WorkLimits limits) {
+        var changes = store.history(key, changesMax + 1);
+        var more = changes.size() > changesMax;
+        var some = more ? changes.subList(0, changesMax) : changes;
+        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.answerBytesMax()) {
+            return new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE);
+        }
+        return new RangeResult(store.revision(), some, more, some.size());
+    }
+
+    /// Does a query look at few keys, whichever branches it takes? Cheap.
+    public static boolean isQuick(Operation query, ReadView view) {
+        return fits(query, view, new WorkBudget(QUICK_KEYS_MAX, Long.MAX_VALUE));
+    }
+
+    private static boolean fits(Operation query, ReadView view, WorkBudget budget) {
+        return switch (query) {
+            case RangeQuery range ->
+                    budget.look(RangeExecution.keysToRead(view.at(range, budget), range));
+            case Txn(var compares, var success, var failure) ->
+                    compares.stream()
+                                    .allMatch(each ->
+                                            budget.look(ChosenBranch.cost(each, view.latest())))
+                            && success.stream().allMatch(each -> fits(each, view, budget))
+                            && failure.stream().allMatch(each -> fits(each, view, budget));
+            case Put _, DeleteRange _ -> false;
+        };
+    }
+
+    private KvResult run(Operation query) {
+        if (query instanceof RangeQuery range) {
+            var problem = view.problem(range);
+            return problem == null ? answer(range) : new Rejected(view.revision(), problem);
+        }
+        var branch = ChosenBranch.of((Txn) query, view.latest(), budget);
+        var problem = problem(branch);
+        return problem == null ? run(branch) : new Rejected(view.revision(), problem);
+    }
+
+    private @Nullable Problem problem(ChosenBranch branch) {
+        for (var operation : branch.path()) {
+            var problem = view.problemInTxn((RangeQuery) operation);
+            if (problem != null) {
+                return problem;
+            }
+        }
+        return budget.problem();
+    }
+
+    private TxnResult run(ChosenBranch branch) {
+        var results = new ArrayList<KvResult>(branch.operations().size());
+        var inner = branch.inner().iterator();
+        for (var operation : branch.operations()) {
+            if (budget.problem() != null) {
+                break;
+            }
+            results.add(operation instanceof RangeQuery range ? answer(range) : run(inner.next()));
+        }
+        return new TxnResult(view.revision(), branch.succeeded(), results);
+    }
+
+    private KvResult answer(RangeQuery query) {
+        return RangeExecution.answer(view.at(query, budget), query, view.revision(), budget);
+    }
+}

@@ -1,0 +1,210 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.Order;
+import io.balsa.kv.store.model.RangeQuery.Projection;
+import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
+import io.balsa.kv.store.model.RangeQuery.Sort;
+import io.balsa.kv.store.model.RangeQuery.SortBy;
+import io.balsa.kv.store.mvcc.PastPairs;
+import io.balsa.kv.store.mvcc.WorkBudget;
+import io.balsa.kv.store.storage.OrderedPairs;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/// Answers range queries.
+final class RangeExecution {
+    /// Up to here, an estimate is not worth a lookup on disk.
+    private static final int FEW_BYTES = 64 << 10;
+
+    private RangeExecution() {}
+
+    /// The largest number of keys that an answer may have to read. Bytes that are compared or
+    /// loaded from disk count as keys, too. Cheap.
+    static long keysToRead(OrderedPairs pairs, RangeQuery query) {
+        if (pairs instanceof PastPairs past) {
+            // The pairs are counted first, and then returned. Their sizes are not known before.
+            var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
+            return keys
+                    + keys * past.latest().largestPairOnDisk() / ChosenBranch.KEY_BYTES
+                    + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
+        }
+        var keys = keysToShow(pairs, query);
+        return keys + bytesToRead(pairs, query, keys) / ChosenBranch.KEY_BYTES;
+    }
+
+    private static long bytesToRead(OrderedPairs pairs, RangeQuery query, long keys) {
+        if (query.projection() == Projection.COUNT) {
+            return 0;
+        }
+        if (sortsBytes(query)) {
+            return pairs.bytes(query.keys());
+        }
+        return bytesToLoad(pairs, query.keys(), keys);
+    }
+
+    /// The most bytes that this member loads from disk to visit so many keys of a range.
+    static long bytesToLoad(OrderedPairs pairs, KeyRange range, long keys) {
+        var loaded = keys * pairs.largestPairOnDisk();
+        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(range));
+    }
+
+    private static boolean sortsBytes(RangeQuery query) {
+        var sort = query.sort();
+        return !query.keys().isSingle()
+                && (sort.by() == SortBy.VALUE || (sort.by() == SortBy.KEY && !isInKeyOrder(sort)));
+    }
+
+    private static long keysToShow(OrderedPairs pairs, RangeQuery query) {
+        if (query.projection() == Projection.COUNT || query.keys().isSingle()) {
+            return 1;
+        }
+        var count = pairs.count(query.keys());
+        return 1 + (endsAtLimit(query) ? Math.min(count, query.limit()) : count);
+    }
+
+    /// With a filter, many pairs may have to be read before enough are found.
+    static boolean endsAtLimit(RangeQuery query) {
+        return query.limit() > 0
+                && cutsBeforeSorting(query)
+                && query.filter().equals(RevisionFilter.NONE);
+    }
+
+    /// Takes the largest possible cost of the answer from `budget`, without creating the answer. An
+    /// earlier revision costs more, because its keys must be read to count them.
+    ///
+    /// @param weight how much a key counts
+    static void reserve(OrderedPairs pairs, RangeQuery query, int weight, WorkBudget budget) {
+        var keys = keysToShow(pairs, query);
+        if (query.projection() == Projection.COUNT && pairs instanceof PastPairs) {
+            var _ = pairs.count(query.keys()); // Takes each key that it reads from the budget.
+        }
+        if (!budget.look(keys * weight) || query.projection() == Projection.COUNT) {
+            return;
+        }
+        var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
+        budget.answer(
+                most, endsAtLimit(query) ? bytes(pairs, query, budget) : pairs.bytes(query.keys()));
+    }
+
+    /// The bytes of the first pairs, up to the limit. Their keys are paid for already.
+    private static long bytes(OrderedPairs pairs, RangeQuery query, WorkBudget budget) {
+        var found = new long[2];
+        pairs.scan(
+                query.keys(),
+                pair -> {
+                    found[0] += bytes(query, pair);
+                    return budget.look(WorkBudget.cost(pair) - 1) && ++found[1] < query.limit();
+                });
+        return found[0];
+    }
+
+    /// The answer. It is meaningless if `budget` was not enough.
+    static RangeResult answer(
+            OrderedPairs pairs, RangeQuery query, long revision, WorkBudget budget) {
+        var count = pairs.count(query.keys());
+        if (query.projection() == Projection.COUNT) {
+            budget.look(1);
+            return new RangeResult(revision, List.of(), false, count);
+        }
+        var limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
+        var pairsInOrder =
+                limit >= count || cutsBeforeSorting(query)
+                        ? first(pairs, query, limit, budget)
+                        : best(pairs, query, limit, budget);
+        var more = pairsInOrder.size() > limit;
+        var page = more ? pairsInOrder.subList(0, (int) limit) : pairsInOrder;
+        if (query.projection() == Projection.KEYS) {
+            page.replaceAll(KeyValue::withoutValue);
+        }
+        return new RangeResult(revision, page, more, count);
+    }
+
+    /// The first pairs by key, sorted afterwards: one more than the limit, if there are that many.
+    private static List<KeyValue> first(
+            OrderedPairs pairs, RangeQuery query, long limit, WorkBudget budget) {
+        var found = new ArrayList<KeyValue>();
+        pairs.scan(
+                query.keys(),
+                pair -> {
+                    if (query.filter().passes(pair)) {
+                        found.add(needed(query, pair));
+                        budget.answer(1, found.getLast().bytes());
+                    }
+                    return found.size() <= limit && budget.look(1) && budget.problem() == null;
+                });
+        if (!isInKeyOrder(query.sort())) {
+            found.sort(order(query.sort()));
+        }
+        return found;
+    }
+
+    /// The first pairs in the requested order: one more than the limit, if there are that many. It
+    /// never holds more than these, so it sorts few pairs.
+    private static List<KeyValue> best(
+            OrderedPairs pairs, RangeQuery query, long limit, WorkBudget budget) {
+        var order = order(query.sort());
+        var best = new PriorityQueue<KeyValue>(order.reversed());
+        pairs.scan(
+                query.keys(),
+                pair -> {
+                    if (query.filter().passes(pair)
+                            && (best.size() <= limit || order.compare(pair, best.element()) < 0)) {
+                        if (best.size() > limit) {
+                            budget.takeBack(best.remove().bytes());
+                        }
+                        var kept = needed(query, pair);
+                        best.add(kept);
+                        budget.answer(1, kept.bytes());
+                    }
+                    return budget.look(1) && budget.problem() == null;
+                });
+        var found = new ArrayList<KeyValue>(best);
+        found.sort(order);
+
+        return found;
+    }
+
+    /// What must be kept of a pair until the answer is made. The values of a store on disk may not
+    /// fit into memory.
+    private static KeyValue needed(RangeQuery query, KeyValue pair) {
+        return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
+                ? pair.withoutValue()
+                : pair;
+    }
+
+    private static long bytes(RangeQuery query, KeyValue pair) {
+        return query.projection() == Projection.KEYS ? pair.key().size() : pair.bytes();
+    }
+
+    /// If the limit cuts before sorting, etcd sorts one pair more than the limit, and so do we.
+    private static boolean cutsBeforeSorting(RangeQuery query) {
+        return isInKeyOrder(query.sort())
+                || (query.sort().order() == Order.NONE
+                        && query.filter().equals(RevisionFilter.NONE));
+    }
+
+    private static boolean isInKeyOrder(Sort sort) {
+        return sort.by() == SortBy.KEY && sort.order() != Order.DESCENDING;
+    }
+
+    /// If two pairs are equal in the sorted field, the lower key comes first.
+    private static Comparator<KeyValue> order(Sort sort) {
+        Comparator<KeyValue> ascending =
+                switch (sort.by()) {
+                    case KEY -> Comparator.comparing(KeyValue::key);
+                    case VERSION -> Comparator.comparingLong(KeyValue::version);
+                    case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
+                    case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
+                    case VALUE -> Comparator.comparing(KeyValue::value);
+                };
+        var order = sort.order() == Order.DESCENDING ? ascending.reversed() : ascending;
+        return order.thenComparing(KeyValue::key);
+    }
+}

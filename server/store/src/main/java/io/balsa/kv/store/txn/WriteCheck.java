@@ -1,0 +1,171 @@
+package io.balsa.kv.store.txn;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.Projection;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.PastPairs;
+import io.balsa.kv.store.mvcc.ReadView;
+import io.balsa.kv.store.mvcc.WorkBudget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/// Checks a command against the content of a store and against its limits, without changing
+/// anything.
+///
+/// @param isLive does the lease with this id exist?
+/// @param readWeight see [WriteExecution]
+/// @param hasHistory see [WriteExecution]
+public record WriteCheck(
+        ReadView view,
+        LongPredicate isLive,
+        WorkLimits limits,
+        int readWeight,
+        boolean hasHistory) {
+
+    /// Why a command would be refused, or null.
+    public @Nullable Problem problem(Operation command) {
+        if (command instanceof Txn txn) {
+            var budget = WorkBudget.of(limits);
+            return problem(ChosenBranch.of(txn, view.latest(), budget), budget);
+        }
+        if (command instanceof DeleteRange(_, var previous) && previous) {
+            var budget = new WorkBudget(Long.MAX_VALUE, limits.answerBytesMax());
+            reserve(command, budget);
+            return budget.problem();
+        }
+        return problem(command, false);
+    }
+
+    /// An upper bound for the keys that checking and applying a command looks at, whichever
+    /// branches it takes. Cheap.
+    ///
+    /// @param newKeys how many keys each compared range may gain before the command is applied
+    public long keysMax(Operation command, long newKeys) {
+        return switch (command) {
+            case Put _, DeleteRange _ -> 1;
+            case RangeQuery query -> {
+                var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
+                // Only the caller's member computes a large result, unless a session remembers it.
+                // But every member reads up to a limit, to find the size of the result.
+                yield readWeight == 1 && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
+                        ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
+                        : keys;
+            }
+            case Txn(var compares, var success, var failure) ->
+                    compares.stream()
+                                    .mapToLong(each ->
+                                            ChosenBranch.cost(each, view.latest())
+                                                    + (each.keys().isSingle() ? 0 : newKeys))
+                                    .sum()
+                            + Math.max(keysMax(success, newKeys), keysMax(failure, newKeys));
+        };
+    }
+
+    private long keysMax(List<Operation> branch, long newKeys) {
+        return branch.stream().mapToLong(each -> keysMax(each, newKeys)).sum();
+    }
+
+    /// What speaks against a branch, given the store's content, or null. Of several problems, it
+    /// reports that of a write, like etcd.
+    @Nullable Problem problem(ChosenBranch branch, WorkBudget budget) {
+        if (budget.problem() != null) {
+            return budget.problem();
+        }
+        var path = branch.path();
+        var writes = path.stream().filter(each -> !each.isReadOnly()).toList();
+        var reads = path.stream().filter(Operation::isReadOnly).toList();
+        return Stream.concat(writes.stream(), reads.stream())
+                .flatMap(each -> Stream.ofNullable(problem(each, !writes.isEmpty())))
+                .findFirst()
+                .orElseGet(() -> {
+                    path.forEach(each -> reserve(each, budget));
+                    reserveOwnPuts(path, budget);
+                    return budget.problem();
+                });
+    }
+
+    /// Counts pairs in the answer that the transaction itself puts before it reads them.
+    private static void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
+        var puts = new ArrayList<Put>();
+        for (var operation : path) {
+            if (operation instanceof Put put && put.value() != null) {
+                puts.add(put);
+            } else if (operation instanceof RangeQuery query
+                    && query.projection() != Projection.COUNT
+                    && query.revision() <= 0
+                    && budget.look(puts.size())) {
+                puts.stream()
+                        .filter(put -> query.keys().contains(put.key()))
+                        .forEach(put -> budget.answer(1, requireNonNull(put.value()).size()));
+            }
+        }
+    }
+
+    /// What speaks against an operation, given the store's content, or null.
+    ///
+    /// @param writes may the transaction change the store before this operation?
+    private @Nullable Problem problem(Operation operation, boolean writes) {
+        return switch (operation) {
+            case Put put when writes -> firstOf(keyProblem(put), leaseProblem(put));
+            case Put put -> firstOf(leaseProblem(put), keyProblem(put));
+            case RangeQuery query when hasHistory -> view.problemInTxn(query);
+            case RangeQuery query -> problemWithoutHistory(query.revision(), writes);
+            case DeleteRange _, Txn _ -> null;
+        };
+    }
+
+    /// If both are wrong, etcd reports the key in a transaction, and otherwise the lease.
+    private static @Nullable Problem firstOf(@Nullable Problem first, @Nullable Problem second) {
+        return first != null ? first : second;
+    }
+
+    private @Nullable Problem leaseProblem(Put put) {
+        var id = put.lease();
+        return id == null || id == 0 || isLive.test(id) ? null : Problem.LEASE_NOT_FOUND;
+    }
+
+    private @Nullable Problem keyProblem(Put put) {
+        return put.keepsSomething() && view.latest().get(put.key()) == null
+                ? Problem.KEY_NOT_FOUND
+                : null;
+    }
+
+    private @Nullable Problem problemWithoutHistory(long revision, boolean writes) {
+        if (revision > view.revision()) {
+            return Problem.FUTURE_REVISION;
+        }
+        return revision > 0 && (revision < view.revision() || writes) ? Problem.COMPACTED : null;
+    }
+
+    /// Counts the largest possible cost of an operation. All members count the same, also those
+    /// that will not compute the answer.
+    private void reserve(Operation operation, WorkBudget budget) {
+        var latest = view.latest();
+        switch (operation) {
+            case RangeQuery query when hasHistory && query.revision() > 0 -> {
+                // Also for the present revision: the transaction may write before it reads.
+                var past = new PastPairs(latest, view.history(), query.revision(), budget);
+                RangeExecution.reserve(past, query, readWeight, budget);
+            }
+            case RangeQuery query -> RangeExecution.reserve(latest, query, readWeight, budget);
+            case DeleteRange(var keys, var previous) when previous ->
+                    budget.answer(latest.count(keys), latest.bytes(keys));
+            case Put(var key, _, _, var previous) when previous ->
+                    budget.answer(1, latest.bytes(KeyRange.of(key)));
+            case Put _, DeleteRange _, Txn _ -> budget.look(1);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.command.CommandRules;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.DeleteRange;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.MvccStore;
+import io.balsa.kv.store.mvcc.WorkBudget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Carries out one command that keeps the [CommandRules]. First it checks the command against the
+/// store's content and its limits. Then it writes. Once it has begun to write, nothing can fail.
+public final class WriteExecution {
+    private final MvccStore store;
+    private final long before;
+    private final WriteCheck check;
+
+    /// @param readWeight what a key that is read counts: more where every member makes the answer
+    /// @param hasHistory false for commands that are older than the history, which must have the
+    ///   same result as then
+    public WriteExecution(MvccStore store, WorkLimits limits, int readWeight, boolean hasHistory) {
+        this.store = store;
+        this.before = store.revision();
+        this.check = new WriteCheck(store.now(), this::isLive, limits, readWeight, hasHistory);
+    }
+
+    /// The caller must commit the changes.
+    public LazyResult run(Operation command) {
+        if (command instanceof Txn txn) {
+            var budget = WorkBudget.of(check.limits());
+            var branch = ChosenBranch.of(txn, store.latest(), budget);
+            var problem = check.problem(branch, budget);
+            return problem == null ? run(branch) : new Rejected(before, problem);
+        }
+        var problem = problem(command);
+        return problem == null ? runSimple(command) : new Rejected(before, problem);
+    }
+
+    /// Why [#run] would refuse a command, or null. Changes nothing.
+    public @Nullable Problem problem(Operation command) {
+        return check.problem(command);
+    }
+
+    private boolean isLive(long id) {
+        var lease = store.leases().get(id);
+        return lease != null && !lease.hasEnded();
+    }
+
+    private LazyResult run(ChosenBranch branch) {
+        var outcomes = new ArrayList<LazyResult>(branch.operations().size());
+        var inner = branch.inner().iterator();
+        for (var operation : branch.operations()) {
+            outcomes.add(operation instanceof Txn ? run(inner.next()) : runSimple(operation));
+        }
+        return LazyResult.ofTxn(store.revision(), branch.succeeded(), outcomes);
+    }
+
+    private LazyResult runSimple(Operation operation) {
+        return switch (operation) {
+            case Put put -> put(put);
+            case DeleteRange delete -> delete(delete);
+            case RangeQuery query -> range(query);
+            case Txn _ -> throw new IllegalArgumentException("a transaction is not simple");
+        };
+    }
+
+    private PutResult put(Put put) {
+        var old = store.put(put.key(), put.value(), put.lease());
+        return new PutResult(store.revision(), put.previous() ? old : null);
+    }
+
+    private DeleteResult delete(DeleteRange delete) {
+        var deleted = store.delete(delete.keys());
+        return new DeleteResult(
+                store.revision(), deleted.size(), delete.previous() ? deleted : List.of());
+    }
+
+    private LazyResult range(RangeQuery query) {
+        var budget = WorkBudget.unlimited();
+        var now = store.now();
+        if (RangeExecution.keysToRead(now.at(query, budget), query)
+                <= QueryExecution.QUICK_KEYS_MAX) {
+            return RangeExecution.answer(now.at(query, budget), query, now.revision(), budget);
+        }
+        var frozen = store.freeze();
+        return new LazyResult.Unmade(() ->
+                RangeExecution.answer(frozen.at(query, budget), query, frozen.revision(), budget));
+    }
+}

@@ -1,0 +1,105 @@
+package io.balsa.kv.store.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.LoggedStore;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.Compact;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.SessionSerial;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+
+/// Whatever bytes a snapshot holds, they are read or refused: no other exception, no endless loop,
+/// and no memory beyond what the bytes need.
+///
+/// `-Dmutations.seconds=3600` goes on for an hour.
+class MutatedStateTest {
+    private static final long SECONDS = Long.getLong("mutations.seconds", 2);
+    private static final long[] EXTREMES = {0, 1, -1, Integer.MAX_VALUE, Long.MAX_VALUE};
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    private static byte[] snapshot() throws IOException {
+        var store = new LoggedStore();
+        store.apply(CommandFormat.encode(new RaiseVersion(KvStore.VERSION)));
+        for (var i = 0; i < 50; i++) {
+            store.put("key-" + i, "value");
+        }
+        store.apply(CommandFormat.encode(new GrantLease(7, 1_000)));
+        for (var i = 0; i < 5; i++) {
+            var put = new Put(Bytes.of("key-" + i), Bytes.of("new"), 7L, true);
+            store.apply(put, new SessionSerial(Bytes.of("session"), i, true, 0));
+        }
+        store.apply(CommandFormat.encode(new Compact(store.store.revision() - 5)));
+        var bytes = new ByteArrayOutputStream();
+        try (var whole = store.store.view()) {
+            whole.writeTo(bytes);
+            whole.onStored();
+        }
+        store.put("key-1", "later");
+        try (var delta = requireNonNull(store.store.delta())) {
+            delta.writeTo(bytes);
+        }
+        return bytes.toByteArray();
+    }
+
+    private byte[] mutated(byte[] sound) {
+        var bytes = sound.clone();
+        for (var i = random.nextInt(1, 4); i > 0; i--) {
+            var place = random.nextInt(bytes.length - Long.BYTES);
+            switch (random.nextInt(4)) {
+                case 0 -> bytes[place] = (byte) random.nextInt();
+                case 1 -> {
+                    var extreme = EXTREMES[random.nextInt(EXTREMES.length)];
+                    var size = random.nextBoolean() ? Integer.BYTES : Long.BYTES;
+                    for (var at = 0; at < size; at++) {
+                        bytes[place + at] = (byte) (extreme >> (Byte.SIZE * (size - 1 - at)));
+                    }
+                }
+                case 2 -> bytes = Arrays.copyOf(bytes, Math.max(place, 2 * Long.BYTES));
+                default -> {
+                    var from = random.nextInt(bytes.length);
+                    var length = Math.min(random.nextInt(100), bytes.length - from);
+                    System.arraycopy(
+                            bytes, from, bytes, Math.min(place, bytes.length - length), length);
+                }
+            }
+        }
+        return bytes;
+    }
+
+    @Test
+    void isReadOrRefused() throws IOException {
+        var sound = snapshot();
+        new KvStore().restore(new ByteArrayInputStream(sound));
+        var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+        var refused = 0;
+        var read = 0;
+        while (System.nanoTime() < end || refused < 100) {
+            var bytes = mutated(sound);
+            try {
+                new KvStore().restore(new ByteArrayInputStream(bytes));
+                new StateMerger()
+                        .merge(() -> new ByteArrayInputStream(bytes), new ByteArrayOutputStream());
+                read++;
+            } catch (IOException told) {
+                refused++;
+            }
+        }
+        assertThat(read).isPositive();
+    }
+}

@@ -1,0 +1,67 @@
+package io.balsa.kv.store.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+class PipelineTest {
+    private static final int MANY = 50_000;
+
+    private final List<Long> taken = new ArrayList<>();
+
+    @Test
+    void keepsTheOrder() throws IOException {
+        for (var count : List.of(0, 1, 1024, MANY)) {
+            taken.clear();
+            Pipeline.of(taker -> pass(count, taker)).forEach(this::take);
+            assertThat(taken)
+                    .containsExactlyElementsOf(LongStream.range(0, count).boxed().toList());
+        }
+    }
+
+    @Test
+    void throwsWhatTheConsumerThrew() {
+        var pipeline = Pipeline.of(taker -> pass(MANY, taker));
+        assertThatThrownBy(() ->
+                        pipeline.forEach(pair -> {
+                            take(pair);
+                            if (taken.size() == MANY / 2) {
+                                throw new IllegalArgumentException("half");
+                            }
+                        }))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("half");
+        assertThat(taken).hasSize(MANY / 2);
+    }
+
+    @Test
+    void leavesTheConsumerAloneWhenItEnds() {
+        var pipeline =
+                Pipeline.of(taker -> {
+                    pass(MANY, taker);
+                    throw new IOException("the disk is gone");
+                });
+        assertThatThrownBy(() -> pipeline.forEach(this::take)).hasMessage("the disk is gone");
+        assertThat(taken).hasSizeBetween(MANY - 1024, MANY);
+    }
+
+    private void take(KeyValue pair) {
+        taken.add(pair.modRevision());
+    }
+
+    private static void pass(int count, Consumer<KeyValue> taker) {
+        LongStream.range(0, count)
+                .mapToObj(i -> new KeyValue(Bytes.of("key"), Bytes.EMPTY, i, i, 1))
+                .forEach(taker);
+    }
+}

@@ -1,0 +1,48 @@
+package io.balsa.kv.store.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.storage.OrderedStore;
+import io.balsa.kv.store.storage.OrderedStoreContract;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+class RocksPairsTest extends OrderedStoreContract {
+    @TempDir private Path folder;
+    private @Nullable RocksPairs pairs;
+
+    @Override
+    protected OrderedStore create() throws IOException {
+        pairs = RocksPairs.create(folder.resolve("pairs"), true);
+        return pairs;
+    }
+
+    @Override
+    protected int rounds() {
+        return 20;
+    }
+
+    @AfterEach
+    void close() {
+        requireNonNull(pairs).close();
+    }
+
+    @Test
+    void isReadByNobodyOnceItIsClosed() {
+        var frozen = requireNonNull(pairs).freeze();
+        close();
+        assertThatThrownBy(() -> frozen.get(Bytes.of("a"))).hasMessageContaining("closed");
+        assertThatThrownBy(() -> frozen.scan(KeyRange.ALL, _ -> true))
+                .hasMessageContaining("closed");
+    }
+}
