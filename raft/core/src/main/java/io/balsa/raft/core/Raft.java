@@ -250,14 +250,14 @@ public final class Raft {
     /// A member that knows a group keeps it. The log decides this, not the ballot, because a crash
     /// during an earlier attempt may have left only the ballot.
     private void onBootstrapped(Membership membership) {
-        if (obstacle(membership) == null) {
+        if (bootstrapRejection(membership) == null) {
             state.begin(membership);
             election.onRequested(true);
         }
     }
 
     /// Why this member cannot create a group with this membership now; null if it can.
-    public @Nullable ChangeRejection obstacle(Membership first) {
+    public @Nullable ChangeRejection bootstrapRejection(Membership first) {
         if (state.log().lastIndex() > 0) {
             return new ChangeRejection.GroupExists(state.effectiveMembership().id());
         }

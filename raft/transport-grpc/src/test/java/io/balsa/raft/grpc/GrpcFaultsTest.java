@@ -39,7 +39,7 @@ class GrpcFaultsTest extends NetworkFaultsContract {
         try (var network = new GrpcNetwork(GrpcNetwork.timing(250, 1_000))) {
             var one = network.open(ONE);
             var link = connect(network, one);
-            network.way(ONE, TWO).stallAfter(BULK_BYTES);
+            network.proxy(ONE, TWO).stallAfter(BULK_BYTES);
 
             for (int i = 0; i < 1_000; i++) {
                 link.send(TWO, ExampleMessages.entries(50, 1_000));

@@ -113,7 +113,7 @@ final class GrpcNetwork implements AutoCloseable {
     }
 
     FaultProxy way(MemberId from, MemberId to) {
-        return loopback.way(from, to);
+        return loopback.proxy(from, to);
     }
 
     @Override

@@ -52,7 +52,8 @@ class MemberDiscoveryTest {
     void followsAMemberThatMoves() {
         var linkOfOne = one.join(GroupId.FIRST, mailboxOfOne);
         two.join(GroupId.FIRST, mailboxOfTwo);
-        linkOfOne.members(new TreeMap<>(Map.of(TWO, "127.0.0.1:" + network.way(ONE, ONE).port())));
+        linkOfOne.members(
+                new TreeMap<>(Map.of(TWO, "127.0.0.1:" + network.proxy(ONE, ONE).port())));
         linkOfOne.members(new TreeMap<>(Map.of(TWO, "127.0.0.1:" + two.port())));
 
         until(

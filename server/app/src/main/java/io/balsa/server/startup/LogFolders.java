@@ -43,7 +43,7 @@ public final class LogFolders {
 
     /// The files of a segmented log.
     public FileDisk segments() throws IOException {
-        return FileDisk.open(directory.folder(name(LogKind.SEGMENTED)));
+        return FileDisk.open(directory.subdirectory(name(LogKind.SEGMENTED)));
     }
 
     /// The kind of the log that is there. If there is none, the kind that is wanted.
@@ -62,7 +62,7 @@ public final class LogFolders {
     public LogFiles files(LogKind kind) throws IOException {
         return switch (kind) {
             case SEGMENTED -> new SegmentFiles(segments(), segmentBytes);
-            case ROCKSDB -> rocks(directory.folder(name(kind)));
+            case ROCKSDB -> rocks(directory.subdirectory(name(kind)));
         };
     }
 

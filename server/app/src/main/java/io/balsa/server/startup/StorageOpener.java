@@ -36,7 +36,7 @@ public final class StorageOpener {
             var log = parts.keep(stores.log());
             var snapshots = parts.keep(stores.snapshots());
             stores.repairs().forEach(repair -> LOG.warn("in {}: {}", folder, repair));
-            var pairs = directory.folder(StoreOpener.FOLDER);
+            var pairs = directory.subdirectory(StoreOpener.FOLDER);
             return new Disks(ClusterId.inForce(config), log, snapshots, pairs, directory.claim());
         } catch (IOException failure) {
             throw StartExceptions.data(folder, failure);

@@ -149,7 +149,7 @@ final class ClientHistory {
     /// The answers of registers that are wrong.
     synchronized List<String> wrongAnswers() {
         var checker = new LinearizabilityChecker<>(new Register(), STEPS_MAX);
-        return switch (checker.judge(registers.operations())) {
+        return switch (checker.check(registers.operations())) {
             case Verdict.Linearizable() -> List.of();
             case Verdict.NotLinearizable bad -> List.of(bad.toString());
             case Verdict.Undecided open -> List.of(open.toString());

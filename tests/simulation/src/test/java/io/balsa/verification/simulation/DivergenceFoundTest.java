@@ -39,8 +39,8 @@ class DivergenceFoundTest {
         }
 
         @Override
-        public Result answer(Action action, R result) {
-            return store.answer(action, result);
+        public Result toResult(Action action, R result) {
+            return store.toResult(action, result);
         }
 
         @Override

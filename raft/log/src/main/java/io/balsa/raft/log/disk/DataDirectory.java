@@ -239,7 +239,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /// The path of a subdirectory that somebody else creates and fills.
-    public Path folder(String name) {
+    public Path subdirectory(String name) {
         disks.add(name);
         return folder.resolve(name);
     }

@@ -35,7 +35,7 @@ final class PendingChanges {
     }
 
     void createGroup(Inbox.Item.CreateGroup<?> item, Consumer<Event> step) {
-        var obstacle = raft.obstacle(item.first());
+        var obstacle = raft.bootstrapRejection(item.first());
         if (obstacle == null) {
             step.accept(new Event.Bootstrapped(item.first()));
             answers.add(() -> item.begun().complete(null));

@@ -38,9 +38,9 @@ public abstract class NetworkFaultsContract {
         try (var network = network(20, 5)) {
             var link = connect(network);
 
-            network.way(ONE, TWO).stallAfter(0);
+            network.proxy(ONE, TWO).stallAfter(0);
             until("unreachable", () -> mailboxOfOne.unreachable().contains(TWO));
-            network.way(ONE, TWO).heal();
+            network.proxy(ONE, TWO).heal();
 
             deliver(link, ExampleMessages.appended(2));
         }
@@ -50,7 +50,7 @@ public abstract class NetworkFaultsContract {
     void heartbeatsPassEntriesThatAreStuck() throws Exception {
         try (var network = network(250, 1_000)) {
             var link = connect(network);
-            network.way(ONE, TWO).stallAfter(BULK_BYTES);
+            network.proxy(ONE, TWO).stallAfter(BULK_BYTES);
 
             var entries = ExampleMessages.entries(50, 1_000);
             for (int i = 0; i < 100; i++) {
@@ -89,7 +89,7 @@ public abstract class NetworkFaultsContract {
         for (int place = 3_000; place < 200_000; place += 19_973) {
             try (var network = network(250, 8)) {
                 var link = connect(network);
-                network.way(ONE, TWO).corruptAfter(place);
+                network.proxy(ONE, TWO).corruptAfter(place);
                 var sent = ExampleMessages.entries(200, 1_000);
 
                 link.send(TWO, sent);

@@ -24,7 +24,7 @@ public final class LinearizabilityChecker<S, I, O> {
     }
 
     /// The verdict for all keys: the first bad one, if any.
-    public Verdict judge(List<RecordedOperation<I, O>> operations) {
+    public Verdict check(List<RecordedOperation<I, O>> operations) {
         var byKey = new LinkedHashMap<String, List<RecordedOperation<I, O>>>();
         for (var operation : operations) {
             byKey.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);

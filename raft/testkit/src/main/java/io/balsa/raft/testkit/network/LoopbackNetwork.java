@@ -93,22 +93,22 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
 
     @Override
     public String address(MemberId from, MemberId member) {
-        return "127.0.0.1:" + way(from, member).port();
+        return "127.0.0.1:" + proxy(from, member).port();
     }
 
     /// The proxy from one member to another.
-    public FaultProxy way(MemberId from, MemberId to) {
+    public FaultProxy proxy(MemberId from, MemberId to) {
         return requireNonNull(ways.get(new Way(from, to)));
     }
 
     @Override
     public void cut(MemberId from, MemberId to) {
-        way(from, to).cut();
+        proxy(from, to).cut();
     }
 
     @Override
     public void heal(MemberId from, MemberId to) {
-        way(from, to).heal();
+        proxy(from, to).heal();
     }
 
     @Override

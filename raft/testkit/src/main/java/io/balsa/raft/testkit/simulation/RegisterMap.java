@@ -66,7 +66,7 @@ public final class RegisterMap implements RegisterStateMachine<Result> {
     }
 
     @Override
-    public Result answer(Action action, Result result) {
+    public Result toResult(Action action, Result result) {
         return result;
     }
 

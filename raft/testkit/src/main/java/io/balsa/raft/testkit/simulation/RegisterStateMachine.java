@@ -15,7 +15,7 @@ public interface RegisterStateMachine<R> extends StateMachine<R> {
     ByteBuffer command(String key, Register.Action action);
 
     /// What the client of such a command is told.
-    Register.Result answer(Register.Action action, R result);
+    Register.Result toResult(Register.Action action, R result);
 
     /// The present value of `key`.
     Register.Result read(String key);

@@ -158,7 +158,7 @@ final class SimulatedClient<R> {
                                     return;
                                 }
                                 group.watch().onAcknowledged(applied.id());
-                                var answer = registers.answer(request.action, applied.result());
+                                var answer = registers.toResult(request.action, applied.result());
                                 onAnswer(request, process, answer, null);
                             });
         }

@@ -202,7 +202,7 @@ public final class Simulation<R> {
         var operations = history.operations();
         coverage.add("operations judged", operations.size());
         coverage.add("operations left open", operations.stream().filter(it -> it.isOpen()).count());
-        switch (checker.judge(operations)) {
+        switch (checker.check(operations)) {
             case Verdict.Linearizable _ -> {}
             case Verdict.Undecided _ -> coverage.count("histories too hard to judge");
             case Verdict.NotLinearizable bad ->

@@ -173,7 +173,7 @@ class LinearizabilityCheckerTest {
         put(1, "a", 0, 1);
         get(1, "a", 2, 3);
 
-        var verdict = new LinearizabilityChecker<>(new Register(), 1).judge(operations);
+        var verdict = new LinearizabilityChecker<>(new Register(), 1).check(operations);
 
         assertThat(verdict).isEqualTo(new Verdict.Undecided("k", 1));
     }
@@ -242,6 +242,6 @@ class LinearizabilityCheckerTest {
     }
 
     private Verdict verdict() {
-        return new LinearizabilityChecker<>(new Register(), STEPS_MAX).judge(operations);
+        return new LinearizabilityChecker<>(new Register(), STEPS_MAX).check(operations);
     }
 }
