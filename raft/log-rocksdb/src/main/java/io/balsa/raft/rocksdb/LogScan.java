@@ -41,7 +41,7 @@ final class LogScan {
             entries.status();
         }
         if (!scan.last.equals(state.last())) {
-            throw RocksErrors.damage(
+            throw RocksErrors.corruption(
                     "the log ends with entry %s instead of %s".formatted(scan.last, state.last()));
         }
         var log = new LogSlice(state.base(), scan.termStarts, scan.last.index(), scan.memberships);
@@ -52,14 +52,14 @@ final class LogScan {
         var index = last.index() + 1;
         var found = EntryFormat.index(entries.key());
         if (found != index || index > state.last().index()) {
-            throw RocksErrors.damage(
+            throw RocksErrors.corruption(
                     "entry %d follows entry %s in a log up to %s"
                             .formatted(found, last, state.last()));
         }
         var bytes = entries.value(header);
         var id = new EntryId(EntryFormat.term(header), index);
         if (id.term() < last.term()) {
-            throw RocksErrors.damage("entry %s follows entry %s".formatted(id, last));
+            throw RocksErrors.corruption("entry %s follows entry %s".formatted(id, last));
         }
         if (termStarts.isEmpty() || id.term() > last.term()) {
             termStarts.add(id);

@@ -16,7 +16,7 @@ final class RocksErrors {
 
     private RocksErrors() {}
 
-    static CorruptLogException damage(String what) {
+    static CorruptLogException corruption(String what) {
         return new CorruptLogException("the RocksDB log: %s.".formatted(what), REMEDY);
     }
 
@@ -29,7 +29,7 @@ final class RocksErrors {
         var status = failure.getStatus();
         var told =
                 status != null && status.getCode() == Status.Code.Corruption
-                        ? damage(message(failure))
+                        ? corruption(message(failure))
                         : new IOException("RocksDB: " + message(failure));
         told.initCause(failure);
         return told;
@@ -40,7 +40,7 @@ final class RocksErrors {
         var status = failure.getStatus();
         var isMissing = message(failure).contains("No such file");
         return status == null || status.getCode() != Status.Code.IOError || isMissing
-                ? damage(message(failure))
+                ? corruption(message(failure))
                 : of(failure);
     }
 }

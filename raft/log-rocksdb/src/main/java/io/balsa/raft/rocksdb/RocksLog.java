@@ -54,7 +54,7 @@ public final class RocksLog implements LogStore {
         this.database = database;
         var found = database.state();
         if (found == null) {
-            throw RocksErrors.damage("it does not say which entries it has");
+            throw RocksErrors.corruption("it does not say which entries it has");
         }
         this.state = found;
         this.recovery = LogScan.of(database, found);

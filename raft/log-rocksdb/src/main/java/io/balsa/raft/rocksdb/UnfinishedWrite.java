@@ -54,7 +54,7 @@ final class UnfinishedWrite {
     static void remove(Path database) throws IOException {
         var file = newest(database);
         if (file == null) {
-            throw RocksErrors.damage("its write-ahead log is missing");
+            throw RocksErrors.corruption("its write-ahead log is missing");
         }
         try (var channel = FileChannel.open(file, READ, WRITE)) {
             long end;
@@ -130,7 +130,7 @@ final class UnfinishedWrite {
 
     private void checkIsUnfinished(long write, long offset) throws CorruptLogException {
         if (isFollowed(offset) || !(endsWithin(offset) || hasEmptySector(write))) {
-            throw RocksErrors.damage(
+            throw RocksErrors.corruption(
                     "%s, offset %,d: a write does not read back".formatted(name, offset));
         }
     }

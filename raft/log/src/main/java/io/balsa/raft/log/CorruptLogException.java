@@ -7,21 +7,21 @@ import java.io.IOException;
 public final class CorruptLogException extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String damage;
+    private final String corruption;
 
     public CorruptLogException(String message) {
         this(message, "");
     }
 
-    /// @param damage what is damaged, and where
+    /// @param corruption what is damaged, and where
     /// @param remedy what to do, if nobody repairs it
-    public CorruptLogException(String damage, String remedy) {
-        super(damage + remedy);
-        this.damage = damage;
+    public CorruptLogException(String corruption, String remedy) {
+        super(corruption + remedy);
+        this.corruption = corruption;
     }
 
     /// What is damaged, and where.
-    public String damage() {
-        return damage;
+    public String corruption() {
+        return corruption;
     }
 }

@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path folder, long clusterId, MemberId member, long group)
             throws IOException {
         var path = folder.toAbsolutePath().normalize();
-        FileDisk.createFolder(path);
+        FileDisk.createDirectory(path);
         refuseUnknownFiles(path);
         var lockFile = lock(path);
         try {

@@ -66,12 +66,12 @@ public final class FileDisk implements Disk {
     }
 
     /// Creates a folder and its parents, durably.
-    static void createFolder(Path folder) throws IOException {
+    static void createDirectory(Path folder) throws IOException {
         var above = folder.getParent();
         if (Files.isDirectory(folder) || above == null) {
             return;
         }
-        createFolder(above);
+        createDirectory(above);
         Files.createDirectory(folder, forOwner(above, "rwx------"));
         sync(above);
     }

@@ -65,22 +65,22 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 }
                 repairs.addAll(stores.repairs);
                 return new MemberStores(stores.log, stores.snapshots, List.copyOf(repairs));
-            } catch (CorruptSnapshotException damage) {
-                checkIsFirst(repairs, damage);
+            } catch (CorruptSnapshotException corruption) {
+                checkIsFirst(repairs, corruption);
                 DiskSnapshots.quarantine(snapshots);
-                repairs.add(damage.damage() + SET_ASIDE);
-            } catch (CorruptLogException damage) {
-                checkIsFirst(repairs, damage);
+                repairs.add(corruption.corruption() + SET_ASIDE);
+            } catch (CorruptLogException corruption) {
+                checkIsFirst(repairs, corruption);
                 log.replace();
-                repairs.add(damage.damage() + SET_ASIDE);
+                repairs.add(corruption.corruption() + SET_ASIDE);
             }
         }
     }
 
-    private static <E extends IOException> void checkIsFirst(List<String> repairs, E damage)
+    private static <E extends IOException> void checkIsFirst(List<String> repairs, E corruption)
             throws E {
         if (repairs.size() == REPAIRS_MAX) {
-            throw damage;
+            throw corruption;
         }
     }
 

@@ -100,8 +100,8 @@ final class BallotFile implements AutoCloseable {
     /// Repairs a copy that is damaged, or older than the other after a crash.
     ///
     /// @return whether there was one
-    boolean mend() throws IOException {
-        return file.mend();
+    boolean repair() throws IOException {
+        return file.repair();
     }
 
     Ballot ballot() {

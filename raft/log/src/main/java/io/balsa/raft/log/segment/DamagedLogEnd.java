@@ -45,7 +45,7 @@ final class DamagedLogEnd {
     private static Segment open(DiskFile file) throws IOException {
         var header = SegmentHeader.read(file);
         if (header.bytes() != file.size()) {
-            throw LogFormat.damage(file.name(), file.size(), "the file is cut off");
+            throw LogFormat.corruption(file.name(), file.size(), "the file is cut off");
         }
         return new Segment(header, file);
     }

@@ -156,7 +156,8 @@ final class EntryIndex {
         var offset = run.offsets()[0];
         file.read(offset, bytes);
         if (bytes.hasRemaining()) {
-            throw LogFormat.damage(file.name(), offset + bytes.position(), "the file is cut off");
+            throw LogFormat.corruption(
+                    file.name(), offset + bytes.position(), "the file is cut off");
         }
         for (var i = 0; i < run.offsets().length; i++) {
             var place = run.offsets()[i];
@@ -175,7 +176,7 @@ final class EntryIndex {
                 || header.recordBytes() > bytes.remaining()
                 || LogFormat.crc(bytes.slice(start + 4, header.recordBytes() - 4))
                         != header.crc()) {
-            throw LogFormat.damage(
+            throw LogFormat.corruption(
                     file.name(),
                     offset,
                     "entry " + index + " does not read back as it was written");

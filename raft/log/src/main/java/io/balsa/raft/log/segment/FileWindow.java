@@ -41,7 +41,8 @@ final class FileWindow {
         window.clear().limit(Math.min(window.capacity(), size - offset));
         file.read(offset, window);
         if (window.hasRemaining()) {
-            throw LogFormat.damage(file.name(), offset + window.position(), "the file is cut off");
+            throw LogFormat.corruption(
+                    file.name(), offset + window.position(), "the file is cut off");
         }
         window.flip();
         start = offset;

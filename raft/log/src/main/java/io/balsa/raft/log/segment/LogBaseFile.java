@@ -58,12 +58,12 @@ final class LogBaseFile implements AutoCloseable {
     /// repairs a copy that is damaged, or older than the other after a crash.
     ///
     /// @return whether there was one
-    boolean mend() throws IOException {
+    boolean repair() throws IOException {
         if (file == null) {
             file = TwoCopyFile.create(disk, TITLE, encoded(current));
             return false;
         }
-        return file.mend();
+        return file.repair();
     }
 
     Base base() {

@@ -58,7 +58,7 @@ final class LogFormat {
         buffer.limit(limit).position(position);
     }
 
-    static CorruptLogException damage(String file, long offset, String what) {
+    static CorruptLogException corruption(String file, long offset, String what) {
         return new CorruptLogException("%s, offset %,d: %s.".formatted(file, offset, what), REMEDY);
     }
 }

@@ -1,7 +1,7 @@
 package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SLOT_BYTES;
-import static io.balsa.raft.log.segment.LogFormat.damage;
+import static io.balsa.raft.log.segment.LogFormat.corruption;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
@@ -77,7 +77,7 @@ final class LogRecovery {
         names.removeIf(name -> Segment.isNameBefore(name, base.segment()));
         for (var i = 0; i < names.size(); i++) {
             if (!names.get(i).equals(Segment.name(base.segment() + i))) {
-                throw damage(Segment.name(base.segment() + i), 0, "the segment is missing");
+                throw corruption(Segment.name(base.segment() + i), 0, "the segment is missing");
             }
         }
         read(base.segment() + names.size() - 1, isNew);
@@ -86,7 +86,7 @@ final class LogRecovery {
     private void read(long last, boolean isNew) throws IOException {
         for (var number = base.segment(); ; number++) {
             if (number > last) {
-                throw damage(Segment.name(number), 0, "the segment is missing");
+                throw corruption(Segment.name(number), 0, "the segment is missing");
             }
             var scan = new SegmentScan(open(number));
             for (var frame = isNew ? null : scan.next(); frame != null; frame = scan.next()) {
@@ -107,18 +107,19 @@ final class LogRecovery {
         try {
             var header = SegmentHeader.read(file);
             if (header.number() != number || header.previous() != chain()) {
-                throw damage(file.name(), 0, "the segment belongs to another place or another log");
+                throw corruption(
+                        file.name(), 0, "the segment belongs to another place or another log");
             }
             if (segments.isEmpty()) {
                 beginBehind(header.lastEntry(), Beginning.HEADER);
             } else if (!isLastEntry(header.lastEntry())) {
-                throw damage(
+                throw corruption(
                         file.name(),
                         0,
                         "the segment follows another entry than " + terms.lastEntry());
             }
             if (header.bytes() != file.size()) {
-                throw damage(
+                throw corruption(
                         file.name(),
                         file.size(),
                         "the file had %,d bytes when it was created".formatted(header.bytes()));
@@ -158,7 +159,7 @@ final class LogRecovery {
         if ((beginning != Beginning.RESET && !entry.equals(base.entry()))
                 || entry.index() != terms.base().index()
                 || (!terms.list().isEmpty() && entry.term() > terms.list().getFirst().term())) {
-            throw scan.damage(
+            throw scan.corruption(
                     "the log begins behind %s here, and behind %s as its base was noted"
                             .formatted(terms.base(), base.entry()));
         }
@@ -173,7 +174,7 @@ final class LogRecovery {
         }
         var isTornFrame = scan.ending() == SegmentScan.Ending.TORN && !scan.isTornMark();
         if (next < last || isTornFrame || !isUnused(disk, Segment.name(next))) {
-            throw scan.damage("the log ends here, though " + Segment.name(next) + " goes on");
+            throw scan.corruption("the log ends here, though " + Segment.name(next) + " goes on");
         }
         disk.delete(Segment.name(next));
         repairs.add(Segment.name(next) + ": removed, it had been created and not used");
@@ -215,7 +216,7 @@ final class LogRecovery {
         } else if (next <= terms.base().index() && next >= 1 && beginning != Beginning.RESET) {
             beginBehind(new EntryId(0, next - 1), Beginning.CUT);
         } else if (next <= terms.base().index() || next > sizes.lastIndex() + 1) {
-            throw scan.damage("a frame starts at entry " + next + " and leaves a hole");
+            throw scan.corruption("a frame starts at entry " + next + " and leaves a hole");
         } else {
             truncateAfter(next - 1);
         }
@@ -238,7 +239,7 @@ final class LogRecovery {
     private void append(SegmentScan scan, RecordHeader record, int offset) throws IOException {
         var term = record.id().term();
         if (term < terms.lastEntry().term()) {
-            throw scan.damage("entry " + record.id() + " follows " + terms.lastEntry());
+            throw scan.corruption("entry " + record.id() + " follows " + terms.lastEntry());
         }
         terms.append(record.id());
         sizes.append(record.payloadBytes());
@@ -252,7 +253,7 @@ final class LogRecovery {
         try {
             return MembershipFormat.decode(scan.payload(record, offset));
         } catch (IllegalArgumentException unknown) {
-            throw scan.damage("entry " + record.id() + ": " + unknown.getMessage());
+            throw scan.corruption("entry " + record.id() + ": " + unknown.getMessage());
         }
     }
 }

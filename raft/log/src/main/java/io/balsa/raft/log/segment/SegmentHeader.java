@@ -2,7 +2,7 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.log.segment.LogFormat.SECTOR_BYTES;
 import static io.balsa.raft.log.segment.LogFormat.VERSION;
-import static io.balsa.raft.log.segment.LogFormat.damage;
+import static io.balsa.raft.log.segment.LogFormat.corruption;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.DiskFile;
@@ -37,15 +37,15 @@ record SegmentHeader(long number, int previous, EntryId lastEntry, int bytes) {
         var sector = ByteBuffer.allocate(BYTES);
         file.read(0, sector);
         if (sector.hasRemaining()) {
-            throw damage(
+            throw corruption(
                     file.name(), 0, "the file is cut off, it has %,d bytes".formatted(file.size()));
         }
         sector.clear();
         if (sector.getLong(0) != MAGIC) {
-            throw damage(file.name(), 0, "this is no segment of a log");
+            throw corruption(file.name(), 0, "this is no segment of a log");
         }
         if (sector.getInt(12) != sum(sector)) {
-            throw damage(file.name(), 0, "the header of the segment is damaged");
+            throw corruption(file.name(), 0, "the header of the segment is damaged");
         }
         if (sector.getInt(8) != VERSION) {
             throw new IOException(

@@ -15,10 +15,10 @@ import java.util.LongSummaryStatistics;
 /// @param entries the number of sound entries in it, also of those that were dropped later
 /// @param firstIndex the lowest index of these entries; 0 if there are none
 /// @param lastIndex the highest index of these entries; 0 if there are none
-/// @param damage each damaged place, with the entries around it. If the header of the file is
+/// @param corruption each damaged place, with the entries around it. If the header of the file is
 ///   damaged, the file is cut off, or a hundred places are damaged, nothing after that is looked at
 public record SegmentReport(
-        String file, long entries, long firstIndex, long lastIndex, List<String> damage) {
+        String file, long entries, long firstIndex, long lastIndex, List<String> corruption) {
     /// The search for the next sound frame may read all the rest of the file, for each of them.
     private static final int PLACES_MAX = 100;
 
@@ -31,23 +31,24 @@ public record SegmentReport(
     /// files fit together, [SegmentedLog#open] finds out. Changes nothing.
     public static SegmentReport of(Disk disk, String name) throws IOException {
         var indexes = new LongSummaryStatistics();
-        var damage = new ArrayList<String>();
+        var corruption = new ArrayList<String>();
         try (var file = disk.open(name)) {
-            read(new Segment(SegmentHeader.read(file), file), indexes, damage);
+            read(new Segment(SegmentHeader.read(file), file), indexes, corruption);
         } catch (CorruptLogException found) {
-            damage.add(found.damage());
+            corruption.add(found.corruption());
         }
         return indexes.getCount() == 0
-                ? new SegmentReport(name, 0, 0, 0, damage)
+                ? new SegmentReport(name, 0, 0, 0, corruption)
                 : new SegmentReport(
-                        name, indexes.getCount(), indexes.getMin(), indexes.getMax(), damage);
+                        name, indexes.getCount(), indexes.getMin(), indexes.getMax(), corruption);
     }
 
-    private static void read(Segment segment, LongSummaryStatistics indexes, List<String> damage)
+    private static void read(
+            Segment segment, LongSummaryStatistics indexes, List<String> corruption)
             throws IOException {
         var scan = new SegmentScan(segment);
         var before = segment.header().lastEntry().index();
-        while (damage.size() < PLACES_MAX) {
+        while (corruption.size() < PLACES_MAX) {
             try {
                 var frame = scan.next();
                 if (frame == null) {
@@ -58,13 +59,13 @@ public record SegmentReport(
             } catch (CorruptLogException found) {
                 var isWhole = segment.file().size() >= segment.bytes();
                 var next = isWhole ? scan.skipDamage() : null;
-                damage.add(found.damage() + around(before, next));
+                corruption.add(found.corruption() + around(before, next));
                 if (next == null) {
                     return;
                 }
             }
         }
-        damage.add("The rest of the file was not looked at.");
+        corruption.add("The rest of the file was not looked at.");
     }
 
     private static String around(long before, @Nullable FrameMarker next) {

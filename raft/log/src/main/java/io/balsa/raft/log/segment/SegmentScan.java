@@ -52,12 +52,12 @@ final class SegmentScan {
             return null;
         }
         if (mark.previous() != segment.chain()) {
-            throw damage("what is here does not continue what is before it");
+            throw corruption("what is here does not continue what is before it");
         }
         return switch (mark.kind()) {
             case SEAL -> sealed();
             case OPENING -> frame(mark);
-            case CLOSING -> throw damage("a frame ends here and none began");
+            case CLOSING -> throw corruption("a frame ends here and none began");
         };
     }
 
@@ -69,7 +69,7 @@ final class SegmentScan {
 
     private @Nullable Frame frame(FrameMarker opening) throws IOException {
         if (opening.frameBytes() < 2 * SLOT_BYTES || opening.frameBytes() > segment.room()) {
-            throw damage("a frame claims %,d bytes".formatted(opening.frameBytes()));
+            throw corruption("a frame claims %,d bytes".formatted(opening.frameBytes()));
         }
         var frame = Frame.read(window, segment, opening);
         if (frame != null) {
@@ -86,10 +86,10 @@ final class SegmentScan {
         var end = segment.end() + opening.frameBytes();
         contentEnd = window.contentEnd(segment.end(), segment.bytes());
         if (contentEnd > end) {
-            throw damage("a frame does not read back, though more was written behind it");
+            throw corruption("a frame does not read back, though more was written behind it");
         }
         if (!hasHole(segment.end(), end)) {
-            throw damage("a frame does not read back, though all of it was written");
+            throw corruption("a frame does not read back, though all of it was written");
         }
         ending = Ending.TORN;
     }
@@ -120,7 +120,7 @@ final class SegmentScan {
         }
         if (!window.isEmpty(offset, offset + SLOT_BYTES)) {
             if (contentEnd > offset + SLOT_BYTES) {
-                throw damage("the mark of a frame is damaged");
+                throw corruption("the mark of a frame is damaged");
             }
             isTornMark = true;
         } else {
@@ -133,12 +133,13 @@ final class SegmentScan {
     /// belongs to the same frame.
     private void judgeMissingMark(int offset) throws IOException {
         if (!window.isEmpty(offset, Math.min(nextSector(offset), segment.bytes()))) {
-            throw damage("the mark of a frame is gone, though more of its sector is there");
+            throw corruption("the mark of a frame is gone, though more of its sector is there");
         }
         for (var at = offset + SLOT_BYTES; at < contentEnd; at += SLOT_BYTES) {
             var mark = FrameMarker.at(window.slot(at), segment.place(at));
             if (mark != null && !isEndOfThisFrame(mark, at + SLOT_BYTES)) {
-                throw damage("a frame is gone, though offset %,d holds a later one".formatted(at));
+                throw corruption(
+                        "a frame is gone, though offset %,d holds a later one".formatted(at));
             }
         }
     }
@@ -202,7 +203,7 @@ final class SegmentScan {
     }
 
     /// Damage at the present position.
-    CorruptLogException damage(String what) {
-        return LogFormat.damage(segment.file().name(), segment.end(), what);
+    CorruptLogException corruption(String what) {
+        return LogFormat.corruption(segment.file().name(), segment.end(), what);
     }
 }

@@ -100,10 +100,10 @@ public final class SegmentedLog implements LogStore {
             bases = LogBaseFile.open(disk);
             var log = new LogRecovery(disk, bases.base(), segments);
             log.run(isNew);
-            if (ballots.mend()) {
+            if (ballots.repair()) {
                 log.repairs().add("ballot: wrote one copy again from the other");
             }
-            if (bases.mend()) {
+            if (bases.repair()) {
                 log.repairs().add("base: wrote one copy again from the other");
             }
             log.deletePurged();
@@ -121,7 +121,7 @@ public final class SegmentedLog implements LogStore {
         for (var name : disk.list()) {
             if (Segment.isName(name)
                     && !(name.equals(first) && LogRecovery.isUnused(disk, first))) {
-                throw LogFormat.damage(name, 0, "there is a log here, and no ballot");
+                throw LogFormat.corruption(name, 0, "there is a log here, and no ballot");
             }
         }
         disk.delete(first);

@@ -59,7 +59,7 @@ final class TwoCopyFile implements AutoCloseable {
             var second = Copy.read(file, title, BLOCK_BYTES);
             var current = latest(first, second);
             if (current == null) {
-                throw LogFormat.damage(
+                throw LogFormat.corruption(
                         title.name, 0, "neither copy of the " + title.what + " is sound");
             }
             var isWhole = current.isSameAs(first) && current.isSameAs(second);
@@ -80,12 +80,12 @@ final class TwoCopyFile implements AutoCloseable {
     /// Repairs a copy that is damaged, or older than the other after a crash.
     ///
     /// @return whether there was one
-    boolean mend() throws IOException {
+    boolean repair() throws IOException {
         if (isWhole) {
             return false;
         }
         if (file.size() != 2 * BLOCK_BYTES) {
-            throw LogFormat.damage(title.name, file.size(), "the file is cut off");
+            throw LogFormat.corruption(title.name, file.size(), "the file is cut off");
         }
         put(file, title, current);
         isWhole = true;

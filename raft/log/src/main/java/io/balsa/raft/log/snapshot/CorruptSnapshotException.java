@@ -7,21 +7,21 @@ import java.io.IOException;
 public final class CorruptSnapshotException extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String damage;
+    private final String corruption;
 
     public CorruptSnapshotException(String message) {
         this(message, "");
     }
 
-    /// @param damage what is damaged, and where
+    /// @param corruption what is damaged, and where
     /// @param remedy what to do, if nobody repairs it
-    public CorruptSnapshotException(String damage, String remedy) {
-        super(damage + remedy);
-        this.damage = damage;
+    public CorruptSnapshotException(String corruption, String remedy) {
+        super(corruption + remedy);
+        this.corruption = corruption;
     }
 
     /// What is damaged, and where.
-    public String damage() {
-        return damage;
+    public String corruption() {
+        return corruption;
     }
 }

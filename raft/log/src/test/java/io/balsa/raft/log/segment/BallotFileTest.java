@@ -112,7 +112,7 @@ class BallotFileTest {
 
     private static Ballot mended(RecordingDisk disk) throws IOException {
         try (var file = BallotFile.open(disk)) {
-            file.mend();
+            file.repair();
             return file.ballot();
         }
     }

@@ -79,10 +79,10 @@ class LogDamageTest {
 
         assertThat(report.entries()).isEqualTo(4);
         assertThat(report.lastIndex()).isEqualTo(6);
-        assertThat(report.damage()).hasSize(2);
-        assertThat(report.damage().getFirst())
+        assertThat(report.corruption()).hasSize(2);
+        assertThat(report.corruption().getFirst())
                 .contains("offset 640: ", "follows entry 1, and the file goes on with entry 3");
-        assertThat(report.damage().getLast())
+        assertThat(report.corruption().getLast())
                 .contains("offset 896: ", "follows entry 3, and the file goes on with entry 5");
     }
 

@@ -62,7 +62,7 @@ public final class DiskSnapshots implements SnapshotStore {
             try (var file = SnapshotPart.open(disk, name)) {
                 var found = of(file.metadata(), file.id());
                 if (!found.name.equals(name)) {
-                    throw SnapshotFormat.damage(
+                    throw SnapshotFormat.corruption(
                             name, "the file holds the snapshot of %s".formatted(file.id().last()));
                 }
                 return found;
@@ -71,7 +71,7 @@ public final class DiskSnapshots implements SnapshotStore {
 
         void checkFollows(@Nullable Finished before) throws CorruptSnapshotException {
             if (before == null || !follows(before)) {
-                throw SnapshotFormat.damage(
+                throw SnapshotFormat.corruption(
                         name, "the snapshot that this delta follows is missing");
             }
         }

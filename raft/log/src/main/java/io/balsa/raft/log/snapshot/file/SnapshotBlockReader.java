@@ -42,7 +42,7 @@ final class SnapshotBlockReader {
                 var end = Math.min(bytes, place + target.remaining());
                 load(block, (int) Math.min(BATCH_BLOCKS, (end - 1) / CONTENT_BYTES - block + 1));
                 if (sound == 0) {
-                    throw SnapshotFormat.damage(
+                    throw SnapshotFormat.corruption(
                             file.name(),
                             "block %,d does not read back as it was written (offset %,d)"
                                     .formatted(block, headerBytes + block * BLOCK_BYTES));

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.snapshot.file;
 
-import static io.balsa.raft.log.snapshot.file.SnapshotFormat.damage;
+import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
 import io.balsa.raft.log.disk.DiskFile;
 
@@ -31,11 +31,12 @@ record SnapshotFooter(long bytes, int checksum) {
         if (end.hasRemaining()
                 || end.getLong(0) != MAGIC
                 || end.getInt(8) != sum(end.clear(), SnapshotHeader.sumOf(header))) {
-            throw damage(file.name(), "the end of the snapshot is damaged, or it is cut off");
+            throw corruption(file.name(), "the end of the snapshot is damaged, or it is cut off");
         }
         var found = new SnapshotFooter(end.getLong(16), end.getInt(12));
         if (header.capacity() + SnapshotFormat.blocksBytes(found.bytes) != offset) {
-            throw damage(file.name(), "the snapshot has another size than when it was finished");
+            throw corruption(
+                    file.name(), "the snapshot has another size than when it was finished");
         }
         return found;
     }

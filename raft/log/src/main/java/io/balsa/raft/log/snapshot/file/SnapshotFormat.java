@@ -50,7 +50,7 @@ final class SnapshotFormat {
         return (int) crc.getValue();
     }
 
-    static CorruptSnapshotException damage(String file, String what) {
+    static CorruptSnapshotException corruption(String file, String what) {
         return new CorruptSnapshotException("%s: %s.".formatted(file, what), REMEDY);
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.snapshot.file;
 
-import static io.balsa.raft.log.snapshot.file.SnapshotFormat.damage;
+import static io.balsa.raft.log.snapshot.file.SnapshotFormat.corruption;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MembershipEntry;
@@ -77,18 +77,18 @@ record SnapshotHeader(
         var start = ByteBuffer.allocate(FIXED_BYTES);
         file.read(0, start);
         if (start.hasRemaining() || start.getLong(0) != MAGIC) {
-            throw damage(file.name(), "this is no snapshot");
+            throw corruption(file.name(), "this is no snapshot");
         }
         var size = start.getInt(16);
         if (size < FIXED_BYTES || size > BYTES_MAX || size > file.size()) {
-            throw damage(file.name(), "the header of the snapshot is damaged");
+            throw corruption(file.name(), "the header of the snapshot is damaged");
         }
         var bytes = ByteBuffer.allocate(size);
         file.read(0, bytes);
         var sum = bytes.getInt(SUM_OFFSET);
         if (bytes.hasRemaining()
                 || sum != SnapshotFormat.sum(bytes.clear().putInt(SUM_OFFSET, 0))) {
-            throw damage(file.name(), "the header of the snapshot is damaged");
+            throw corruption(file.name(), "the header of the snapshot is damaged");
         }
         if (bytes.getInt(8) != SnapshotFormat.VERSION) {
             throw new IOException(
@@ -103,13 +103,13 @@ record SnapshotHeader(
     static SnapshotHeader decoded(ByteBuffer encoded, String file) throws CorruptSnapshotException {
         var length = encoded.getInt(20);
         if (length < 0 || length > encoded.capacity() - FIXED_BYTES) {
-            throw damage(file, "the header of the snapshot is damaged");
+            throw corruption(file, "the header of the snapshot is damaged");
         }
         var last = new EntryId(encoded.getLong(24), encoded.getLong(32));
         var place = new EntryId(encoded.getLong(40), encoded.getLong(48));
         var after = encoded.getLong(68);
         if (after < 0 || after >= last.index()) {
-            throw damage(file, "the snapshot says that it follows entry %d".formatted(after));
+            throw corruption(file, "the snapshot says that it follows entry %d".formatted(after));
         }
         try {
             var membership = MembershipFormat.decode(encoded.slice(FIXED_BYTES, length));
@@ -119,7 +119,7 @@ record SnapshotHeader(
                     encoded.getLong(56),
                     encoded.getInt(64));
         } catch (IllegalArgumentException unknown) {
-            throw damage(file, "the header of the snapshot: " + unknown.getMessage());
+            throw corruption(file, "the header of the snapshot: " + unknown.getMessage());
         }
     }
 }

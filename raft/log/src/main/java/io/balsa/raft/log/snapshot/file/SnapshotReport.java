@@ -14,8 +14,8 @@ import java.util.TreeSet;
 /// that an operator sees how ill a disk is.
 ///
 /// @param isNeeded false if a newer base holds all that is in it
-/// @param damage one sentence for each place; empty if the file is sound
-public record SnapshotReport(String file, boolean isNeeded, List<String> damage) {
+/// @param corruption one sentence for each place; empty if the file is sound
+public record SnapshotReport(String file, boolean isNeeded, List<String> corruption) {
     /// Further damaged blocks of a file are only counted.
     private static final int PLACES_MAX = 100;
 
@@ -28,26 +28,26 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> damage)
         Finished before = null;
         for (var name : names) {
             var isNeeded = bases.isEmpty() || name.compareTo(bases.getLast()) >= 0;
-            var damage = new ArrayList<String>();
+            var corruption = new ArrayList<String>();
             Finished file = null;
             try {
                 file = Finished.read(disk, name);
-                damage.addAll(damagedBlocks(disk, name));
+                corruption.addAll(damagedBlocks(disk, name));
                 // After a file that cannot be opened, nobody knows whether another one is missing.
                 if (isNeeded && file.id().isDelta() && (before != null || reports.isEmpty())) {
                     file.checkFollows(before);
                 }
             } catch (CorruptSnapshotException found) {
-                damage.add(found.damage());
+                corruption.add(found.corruption());
             }
             before = file;
-            reports.add(new SnapshotReport(name, isNeeded, List.copyOf(damage)));
+            reports.add(new SnapshotReport(name, isNeeded, List.copyOf(corruption)));
         }
         return reports;
     }
 
     private static List<String> damagedBlocks(Disk disk, String name) throws IOException {
-        var damage = new ArrayList<String>();
+        var corruption = new ArrayList<String>();
         var more = 0L;
         try (var part = SnapshotPart.open(disk, name)) {
             var block = ByteBuffer.allocate(SnapshotFormat.CONTENT_BYTES);
@@ -55,8 +55,8 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> damage)
                 try {
                     part.read(position, block.clear());
                 } catch (CorruptSnapshotException found) {
-                    if (damage.size() < PLACES_MAX) {
-                        damage.add(found.damage());
+                    if (corruption.size() < PLACES_MAX) {
+                        corruption.add(found.corruption());
                     } else {
                         more++;
                     }
@@ -64,8 +64,8 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> damage)
             }
         }
         if (more > 0) {
-            damage.add("%s: %,d later blocks do not read back either.".formatted(name, more));
+            corruption.add("%s: %,d later blocks do not read back either.".formatted(name, more));
         }
-        return damage;
+        return corruption;
     }
 }
