@@ -20,8 +20,9 @@ public final class TestAuthority {
     /// A certificate and its key in PEM form.
     public record Issued(String certificate, String key) {
         /// Writes `NAME.pem` and `NAME-key.pem` into `folder`.
-        public Pair write(Path folder, String name) throws IOException {
-            var files = new Pair(folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
+        public PemFiles write(Path folder, String name) throws IOException {
+            var files =
+                    new PemFiles(folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
             Files.writeString(files.certificate, certificate);
             Files.writeString(files.key, key);
             return files;
@@ -29,7 +30,7 @@ public final class TestAuthority {
     }
 
     /// The two files.
-    public record Pair(Path certificate, Path key) {}
+    public record PemFiles(Path certificate, Path key) {}
 
     /// A new authority.
     public static TestAuthority named(String name) {

@@ -24,9 +24,9 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
     public interface Opener<T> {
         /// Opens the transport of `member`.
         ///
-        /// @param isStranger does it belong to another cluster?
+        /// @param isOtherCluster does it belong to another cluster?
         /// @param addresses the address of each member, including itself, as `host:port`
-        T open(MemberId member, boolean isStranger, Map<MemberId, String> addresses)
+        T open(MemberId member, boolean isOtherCluster, Map<MemberId, String> addresses)
                 throws IOException;
     }
 
@@ -66,9 +66,9 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
         return open(member, true, addresses(member));
     }
 
-    private T open(MemberId member, boolean isStranger, Map<MemberId, String> addresses) {
+    private T open(MemberId member, boolean isOtherCluster, Map<MemberId, String> addresses) {
         try {
-            return keep(opener.open(member, isStranger, addresses));
+            return keep(opener.open(member, isOtherCluster, addresses));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -40,7 +40,7 @@ final class FaultInjector {
     /// Injects no new faults, and ends the present ones.
     void end() {
         isOver = true;
-        group.network().mend();
+        group.network().heal();
         group.network().setConditions(scenario.calmNetwork());
         for (var member : group.members()) {
             member.machine().setProcessingDelays(scenario.processingDelays());
@@ -165,7 +165,7 @@ final class FaultInjector {
         others.remove(member.id());
         cut(List.of(member.id()), others);
         cut(others, List.of(member.id()));
-        time.after(outage(timeouts), group.network()::mend);
+        time.after(outage(timeouts), group.network()::heal);
     }
 
     private void partition() {
@@ -202,7 +202,7 @@ final class FaultInjector {
     }
 
     private void laterMend() {
-        time.after(outage(drawTimeouts()), group.network()::mend);
+        time.after(outage(drawTimeouts()), group.network()::heal);
     }
 
     private void later(Consumer<SimulatedMember<?>> end, SimulatedMember<?> of) {

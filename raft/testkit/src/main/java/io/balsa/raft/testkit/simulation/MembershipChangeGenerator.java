@@ -54,7 +54,8 @@ final class MembershipChangeGenerator {
                             ? null
                             : new MembershipChange.SetAddress(
                                     voters.get(random.nextInt(voters.size())), newAddress());
-            case READMIT, MISTAKE, TRANSFER, ELECT, HEARTBEAT, SWITCH, SNAPSHOT, PURGE -> null;
+            case READMIT, INVALID_CHANGE, TRANSFER, ELECT, HEARTBEAT, SWITCH, SNAPSHOT, PURGE ->
+                    null;
         };
     }
 

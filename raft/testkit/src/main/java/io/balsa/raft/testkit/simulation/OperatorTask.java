@@ -17,7 +17,7 @@ public enum OperatorTask {
     SET_ADDRESS,
     /// Requests something that must be refused: no voters, a used id, or a change of an outdated
     /// membership.
-    MISTAKE,
+    INVALID_CHANGE,
     /// Accepts an isolated member again, or replaces it.
     READMIT,
     /// Transfers leadership.

@@ -83,7 +83,7 @@ final class SimulatedOperator<R> {
             case SWITCH -> flip(anybody());
             case SNAPSHOT -> snapshot(anybody());
             case PURGE -> purge(anybody());
-            case MISTAKE -> mistake(view);
+            case INVALID_CHANGE -> mistake(view);
             default -> change(task, view);
         }
     }
@@ -200,7 +200,7 @@ final class SimulatedOperator<R> {
                 group.network().cut(other, member.id());
             }
         }
-        time.after(scenario.timing().electionMinNanos(), group.network()::mend);
+        time.after(scenario.timing().electionMinNanos(), group.network()::heal);
     }
 
     private void elect() {

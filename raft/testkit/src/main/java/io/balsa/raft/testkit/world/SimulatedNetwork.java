@@ -67,7 +67,7 @@ public final class SimulatedNetwork {
     }
 
     /// Ends all cuts.
-    public void mend() {
+    public void heal() {
         cuts.clear();
     }
 

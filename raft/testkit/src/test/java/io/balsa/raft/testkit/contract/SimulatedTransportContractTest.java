@@ -105,7 +105,7 @@ class SimulatedTransportContractTest extends TransportContract {
         /// The contract separates one direction at a time.
         @Override
         public void heal(MemberId from, MemberId to) {
-            network.mend();
+            network.heal();
         }
     }
 }

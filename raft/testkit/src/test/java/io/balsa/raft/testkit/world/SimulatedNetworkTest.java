@@ -74,7 +74,7 @@ class SimulatedNetworkTest {
         assertThat(inboxOfTwo.numbers).isEmpty();
         assertThat(inboxOfOne.numbers).containsExactly(2L);
 
-        network.mend();
+        network.heal();
         linkOfOne.send(TWO, message(3));
         time.runUntil(20_000);
         assertThat(inboxOfTwo.numbers).containsExactly(3L);
