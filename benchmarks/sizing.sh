@@ -99,7 +99,7 @@ measure() {
   new_member
   from=$(millis)
   "$balsa" cluster add-learner 2=127.0.0.1:23794 --promote --endpoints "$client,127.0.0.1:23793" \
-    --timeout 60s --catch-up-within 10m >/dev/null
+    --timeout 60s --catch-up-timeout 10m >/dev/null
   printf '%10d %9d B %9d B %8d MiB %9d ms %9d ms %10d ms\n' "$keys" \
     $(((full - empty) * 1024 / keys)) $((bytes / keys)) $((folder / 1024)) "$restart" \
     $(($(millis) - from)) "$filled"

@@ -40,7 +40,7 @@ public final class AddLearnerCommand implements Callable<Integer> {
     private boolean isLeftAlone;
 
     @Option(
-            names = "--catch-up-within",
+            names = "--catch-up-timeout",
             defaultValue = "60s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",

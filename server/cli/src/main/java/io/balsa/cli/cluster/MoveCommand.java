@@ -39,7 +39,7 @@ public final class MoveCommand implements Callable<Integer> {
     private boolean isLeftAlone;
 
     @Option(
-            names = "--catch-up-within",
+            names = "--catch-up-timeout",
             defaultValue = "60s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",

@@ -160,7 +160,7 @@ class ClusterCommandsTest {
         var nobody = TestGroup.unusedEndpoint();
 
         var outcome =
-                run("cluster add-learner 2=%s --catch-up-within 1ms -e %s".formatted(nobody, one));
+                run("cluster add-learner 2=%s --catch-up-timeout 1ms -e %s".formatted(nobody, one));
 
         assertThat(outcome.exitCode()).isEqualTo(4);
         assertThat(outcome.err())
