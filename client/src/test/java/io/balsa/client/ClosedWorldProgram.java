@@ -17,7 +17,7 @@ final class ClosedWorldProgram {
     /// @param arguments a member without TLS, one with it, and the file of its authority
     public static void main(String[] arguments) throws Exception {
         use(ClientOptions.of(arguments[0]));
-        try (var credentials = Credentials.once(new TlsFiles(null, Path.of(arguments[2])))) {
+        try (var credentials = Credentials.loadOnce(new TlsFiles(null, Path.of(arguments[2])))) {
             use(
                     ClientOptions.of(arguments[1])
                             .withSecurity(new ConnectionSecurity.Tls(credentials)));

@@ -49,7 +49,7 @@ class SecuredTest {
     void showsItsCertificate() throws Exception {
         var server = server("tls.client_cert_auth", "true");
         var pair = authority.issue("client").write(folder, "client");
-        var own = new TlsFiles.Own(pair.certificate(), pair.key());
+        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
 
         client(server, own).keys().put("a", "1");
         var anonymous = options(server, null);

@@ -34,7 +34,7 @@ final class SocketChannels {
     SocketChannels(ConnectionSecurity security) {
         this.tls =
                 security instanceof ConnectionSecurity.Tls secured
-                        ? NettyTls.dialling(secured.credentials(), List.of(NettyTls.HTTP_2))
+                        ? NettyTls.forClient(secured.credentials(), List.of(NettyTls.HTTP_2))
                         : null;
         var factory = new DefaultThreadFactory("balsa-client", true);
         var isNative = Epoll.isAvailable();

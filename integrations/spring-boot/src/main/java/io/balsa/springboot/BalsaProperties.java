@@ -37,7 +37,7 @@ public record BalsaProperties(
     public record Tls(@Nullable Path caFile, @Nullable Path certFile, @Nullable Path keyFile) {
         TlsFiles files() {
             if (certFile != null && keyFile != null) {
-                return new TlsFiles(new TlsFiles.Own(certFile, keyFile), caFile);
+                return new TlsFiles(new TlsFiles.CertificateAndKey(certFile, keyFile), caFile);
             }
             if (certFile == null && keyFile == null) {
                 return new TlsFiles(null, caFile);

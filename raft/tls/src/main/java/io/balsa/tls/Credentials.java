@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 /// certificate is no longer trusted cannot be resumed.
 public final class Credentials implements AutoCloseable {
     /// How often the files are checked. A change is used after two checks at most.
-    public static final Duration PAUSE = Duration.ofSeconds(2);
+    public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
 
@@ -58,13 +58,13 @@ public final class Credentials implements AutoCloseable {
         return thread;
     }
 
-    /// Reads `files`, and then checks them every [#PAUSE]. Logs a warning before a certificate
-    /// expires, and when it has.
+    /// Reads `files`, and then checks them every [#RELOAD_INTERVAL]. Logs a warning before a
+    /// certificate expires, and when it has.
     ///
     /// @param name what uses them, for log lines, such as "the client port"
     /// @throws TlsException if the files cannot be used
     public static Credentials open(String name, TlsFiles files) throws TlsException {
-        return open(name, files, PAUSE);
+        return open(name, files, RELOAD_INTERVAL);
     }
 
     /// Reads `files`, and then checks them at another interval.
@@ -82,7 +82,7 @@ public final class Credentials implements AutoCloseable {
     /// Reads `files` once, for a process that ends soon. Need not be closed.
     ///
     /// @throws TlsException if the files cannot be used
-    public static Credentials once(TlsFiles files) throws TlsException {
+    public static Credentials loadOnce(TlsFiles files) throws TlsException {
         return new Credentials("this process", files, Clock.systemUTC());
     }
 

@@ -11,9 +11,10 @@ import java.time.Clock;
 /// @param authorities the certificates of trusted authorities; null for the JDK's defaults
 /// @param isPeer are they a member's files for other members? Then the certificate must be one that
 ///   a member with the same authorities accepts, both from a server and from a client
-public record TlsFiles(@Nullable Own own, @Nullable Path authorities, boolean isPeer) {
+public record TlsFiles(
+        @Nullable CertificateAndKey own, @Nullable Path authorities, boolean isPeer) {
     /// The files of a client, or of a port for clients.
-    public TlsFiles(@Nullable Own own, @Nullable Path authorities) {
+    public TlsFiles(@Nullable CertificateAndKey own, @Nullable Path authorities) {
         this(own, authorities, false);
     }
 
@@ -26,7 +27,7 @@ public record TlsFiles(@Nullable Own own, @Nullable Path authorities, boolean is
     ///
     /// @param certificate the certificate, followed by its chain
     /// @param key its private key, PKCS #8, not encrypted
-    public record Own(Path certificate, Path key) {}
+    public record CertificateAndKey(Path certificate, Path key) {}
 
     /// Checks whether the files can be used now. Logs nothing, because it is called before logging
     /// is configured.

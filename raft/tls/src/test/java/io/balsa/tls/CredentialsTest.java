@@ -26,7 +26,9 @@ class CredentialsTest {
     void writeFiles() throws IOException {
         var pair = authority.issue("member").write(folder, "member");
         var trusted = authority.write(folder.resolve("ca.pem"));
-        files = new TlsFiles(new TlsFiles.Own(pair.certificate(), pair.key()), trusted);
+        files =
+                new TlsFiles(
+                        new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
     }
 
     @Test

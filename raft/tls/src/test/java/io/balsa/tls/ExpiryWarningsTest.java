@@ -122,8 +122,8 @@ class ExpiryWarningsTest {
         return Credentials.unwatched("a test", files, source.withZone(ZoneOffset.UTC));
     }
 
-    private TlsFiles.Own issue(Duration validity) throws Exception {
+    private TlsFiles.CertificateAndKey issue(Duration validity) throws Exception {
         var pair = authority.issue("member", validity).write(folder, "member");
-        return new TlsFiles.Own(pair.certificate(), pair.key());
+        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
     }
 }

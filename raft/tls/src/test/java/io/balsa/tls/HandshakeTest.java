@@ -65,7 +65,8 @@ class HandshakeTest {
             return new TlsFiles(null, trusted);
         }
         var pair = signer.issue(name).write(folder, name);
-        return new TlsFiles(new TlsFiles.Own(pair.certificate(), pair.key()), trusted);
+        return new TlsFiles(
+                new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
     }
 
     /// The connection below TLS stays open until both sides have reported. Closing it earlier could

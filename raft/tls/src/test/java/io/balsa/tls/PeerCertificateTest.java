@@ -33,7 +33,9 @@ class PeerCertificateTest {
     void writeFiles() throws IOException {
         var own = authority.issue("member").write(folder, "member");
         var trusted = authority.write(folder.resolve("ca.pem"));
-        files = new TlsFiles(new TlsFiles.Own(own.certificate(), own.key()), trusted).asPeer();
+        files =
+                new TlsFiles(new TlsFiles.CertificateAndKey(own.certificate(), own.key()), trusted)
+                        .asPeer();
     }
 
     @Test

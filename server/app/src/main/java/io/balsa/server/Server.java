@@ -85,7 +85,7 @@ public final class Server implements AutoCloseable {
         var parts = new OpenResources();
         try {
             if (tracing != null) {
-                parts.keep(tracing);
+                parts.add(tracing);
             }
             var startup = new StartupSequence(config, parts, tracing, ports);
             var server = new Server(parts, startup.open(), config.raft().leadershipTransfer());

@@ -77,7 +77,7 @@ class CheckedContractsTest {
         }
         var disks = StorageOpener.open(config, parts);
         disks.log().write(new LogWrite(null, 1, List.of(blank(2))));
-        var metrics = parts.keep(new ServerMetrics(config.node().id()));
+        var metrics = parts.add(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), OpenPorts.ALL);
         var wiring = new RaftNodeStarter(config, parts, Observer.NONE);
         return wiring.start(new KvStore(), disks, transport);

@@ -62,7 +62,9 @@ class SecuredServerTest {
         files.settings("tls", "client");
         files.token(TOKEN);
         anonymous = new TlsFiles(null, files.authorities());
-        var own = new TlsFiles.Own(folder.resolve("client.pem"), folder.resolve("client-key.pem"));
+        var own =
+                new TlsFiles.CertificateAndKey(
+                        folder.resolve("client.pem"), folder.resolve("client-key.pem"));
         known = new TlsFiles(own, files.authorities());
     }
 
@@ -202,7 +204,7 @@ class SecuredServerTest {
     }
 
     private AdminServiceBlockingStub admin(Server server, TlsFiles files) throws Exception {
-        var dialling = NettyTls.dialling(credentials(files), List.of(NettyTls.HTTP_2));
+        var dialling = NettyTls.forClient(credentials(files), List.of(NettyTls.HTTP_2));
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(
                                 server.clientAddress().host(), server.clientAddress().port())

@@ -45,7 +45,7 @@ final class CarelessMember {
         var member =
                 RaftMember.of(commands)
                         .id(Long.parseLong(arguments[0]))
-                        .founders(arguments[1])
+                        .initialMembers(arguments[1])
                         .dataIn(Path.of(arguments[2]))
                         .timing(timing(Long.parseLong(arguments[3])))
                         .start();

@@ -80,7 +80,7 @@ final class InProcessMembers implements Contender.Group {
         var nodes = new ArrayList<RaftNode<Boolean>>();
         for (var member : addresses.keySet()) {
             var doors =
-                    new RaftSetup.World(
+                    new RaftSetup.Environment(
                             world.runtime(member),
                             world.store(member),
                             world.transport(member),

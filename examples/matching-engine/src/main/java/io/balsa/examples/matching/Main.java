@@ -42,7 +42,7 @@ public final class Main implements Callable<Integer> {
     private @Nullable String raftAddress;
 
     @Option(
-            names = "--founders",
+            names = "--initial-members",
             paramLabel = "ID=HOST:PORT,…",
             description = "The first members, this one among them, by their Raft addresses.")
     private @Nullable String founders;

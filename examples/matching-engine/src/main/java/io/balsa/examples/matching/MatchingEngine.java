@@ -60,7 +60,7 @@ public final class MatchingEngine implements AutoCloseable {
                 RaftMember.of(exchange)
                         .id(settings.id().value())
                         .cluster("matching-engine")
-                        .founders(settings.founders())
+                        .initialMembers(settings.initialMembers())
                         .listen(settings.raft().toString())
                         .dataIn(settings.data())
                         .snapshotOptions(

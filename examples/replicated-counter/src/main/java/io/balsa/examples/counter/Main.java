@@ -22,7 +22,7 @@ public final class Main {
         var member =
                 RaftMember.of(counter)
                         .id(Long.parseLong(arguments[0]))
-                        .founders(arguments[1])
+                        .initialMembers(arguments[1])
                         .dataIn(Path.of(arguments[2]))
                         .start();
         member.closeWithProcess();

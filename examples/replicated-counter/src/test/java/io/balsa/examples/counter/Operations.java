@@ -30,7 +30,7 @@ final class Operations {
     static void found(RaftNode<?> node, String address) {
         var self = node.state().member();
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(self, address)));
-        node.membership().found(alone).join();
+        node.membership().bootstrap(alone).join();
         node.await().leader(PATIENCE).join();
     }
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 ///     var member =
 ///             RaftMember.of(new Counter())
 ///                     .id(1)
-///                     .founders("1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003")
+///                     .initialMembers("1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003")
 ///                     .dataIn(Path.of("data/1"))
 ///                     .start();
 ///     member.node().propose(command).join();

@@ -254,9 +254,9 @@ public final class RaftMemberBuilder<R> {
 
     private RaftMember<R> start(MemberId self, OpenResources parts) throws IOException {
         var stores = openStores(self, parts);
-        var own = transport == null ? parts.keep(openTransport(self)) : null;
+        var own = transport == null ? parts.add(openTransport(self)) : null;
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         runtime != null ? runtime : threads(self, own),
                         stores.log(),
                         stores.snapshots(),
@@ -277,22 +277,22 @@ public final class RaftMemberBuilder<R> {
                         world,
                         machine);
         var node = RaftNode.start(isChecked ? setup.checked() : setup);
-        stores.handOver(parts);
+        stores.release(parts);
         return new RaftMember<>(node, parts, own == null ? null : address(self, own.port()));
     }
 
     private Stores openStores(MemberId self, OpenResources parts) throws IOException {
         if (log != null) {
             return new Stores(
-                    parts.keep(log), snapshots == null ? null : parts.keep(snapshots), null);
+                    parts.add(log), snapshots == null ? null : parts.add(snapshots), null);
         }
         var path = require(folder, "a folder (dataIn) or a log");
-        var directory = parts.keep(DataDirectory.open(path, cluster.id(), self, group.value()));
-        var claim = parts.keep(directory.claim());
+        var directory = parts.add(DataDirectory.open(path, cluster.id(), self, group.value()));
+        var claim = parts.add(directory.claim());
         if (snapshots != null) {
-            var segments = parts.keep(SegmentedLog.open(directory.disk("log")));
+            var segments = parts.add(SegmentedLog.open(directory.disk("log")));
             segments.repairs().forEach(repair -> LOG.warn("in {}: {}", path, repair));
-            return new Stores(segments, parts.keep(snapshots), claim);
+            return new Stores(segments, parts.add(snapshots), claim);
         }
         var stores =
                 MemberStores.open(
@@ -300,7 +300,7 @@ public final class RaftMemberBuilder<R> {
                         directory.disk("snapshots"),
                         hasOthers(self));
         stores.repairs().forEach(repair -> LOG.warn("in {}: {}", path, repair));
-        return new Stores(parts.keep(stores.log()), parts.keep(stores.snapshots()), claim);
+        return new Stores(parts.add(stores.log()), parts.add(stores.snapshots()), claim);
     }
 
     /// Are there other members that can replace damaged data?
@@ -353,13 +353,13 @@ public final class RaftMemberBuilder<R> {
     ///   there is no directory
     private record Stores(
             LogStore log, @Nullable SnapshotStore snapshots, @Nullable Closeable claim) {
-        void handOver(OpenResources parts) {
-            parts.handOver(log);
+        void release(OpenResources parts) {
+            parts.release(log);
             if (claim != null) {
-                parts.handOver(claim);
+                parts.release(claim);
             }
             if (snapshots != null) {
-                parts.handOver(snapshots);
+                parts.release(snapshots);
             }
         }
     }

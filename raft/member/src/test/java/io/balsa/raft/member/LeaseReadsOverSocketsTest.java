@@ -53,7 +53,7 @@ class LeaseReadsOverSocketsTest {
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(","));
         for (var id = LEARNER - 1; id >= 1; id--) { // The first founds the group.
-            members.put(id, member(id).founders(founders).start());
+            members.put(id, member(id).initialMembers(founders).start());
         }
         members.put(LEARNER, member(LEARNER).listen(learner).start());
         var leader = leaderOfAll();

@@ -57,7 +57,7 @@ class MovedMemberTest {
         machines.put(id, machine);
         return RaftMember.of(machine)
                 .id(id.value())
-                .founders(founders)
+                .initialMembers(founders)
                 .dataIn(folder.resolve("m" + id))
                 .checked();
     }

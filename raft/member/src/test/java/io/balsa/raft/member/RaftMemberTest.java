@@ -104,7 +104,7 @@ class RaftMemberTest {
         start(1, founders);
 
         var sameFolder = builder(1, founders);
-        var samePort = RaftMember.of(new CommandSet()).id(1).founders(founders);
+        var samePort = RaftMember.of(new CommandSet()).id(1).initialMembers(founders);
 
         assertThatThrownBy(sameFolder::start)
                 .isInstanceOf(IOException.class)
@@ -190,7 +190,7 @@ class RaftMemberTest {
         try (var member =
                 RaftMember.of(greedy)
                         .id(1)
-                        .founders(FreePorts.members(1))
+                        .initialMembers(FreePorts.members(1))
                         .dataIn(folder.resolve("1"))
                         .checked()
                         .start()) {
@@ -227,13 +227,13 @@ class RaftMemberTest {
     }
 
     private RaftMemberBuilder<Integer> builder(int id, String founders) {
-        return newMember(id).founders(founders);
+        return newMember(id).initialMembers(founders);
     }
 
     private Credentials credentials() throws IOException, TlsException {
         var authority = TestAuthority.named("members");
         var pair = authority.issue("member").write(folder, "member");
-        var own = new TlsFiles.Own(pair.certificate(), pair.key());
+        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
         var trusted = authority.write(folder.resolve("authority.pem"));
         return Credentials.open("member", new TlsFiles(own, trusted));
     }

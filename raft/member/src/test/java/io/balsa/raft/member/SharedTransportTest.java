@@ -97,7 +97,7 @@ class SharedTransportTest {
         return RaftMember.of(new CommandSet())
                 .id(1)
                 .group(group)
-                .founders(founders)
+                .initialMembers(founders)
                 .dataIn(folder)
                 .transport(transports.getFirst());
     }
@@ -119,7 +119,7 @@ class SharedTransportTest {
         return RaftMember.of(machine)
                 .id(id)
                 .group(group)
-                .founders(founders)
+                .initialMembers(founders)
                 .log(new MemoryLog())
                 .transport(transports.get(id - 1));
     }

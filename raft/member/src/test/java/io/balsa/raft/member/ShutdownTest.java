@@ -37,7 +37,7 @@ class ShutdownTest {
             members.add(
                     RaftMember.of(new CommandSet())
                             .id(id)
-                            .founders(founders)
+                            .initialMembers(founders)
                             .dataIn(folder.resolve("m" + id))
                             .checked()
                             .start());

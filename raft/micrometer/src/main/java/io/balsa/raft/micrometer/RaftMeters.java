@@ -92,11 +92,11 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                     .tags(tags)
                     .register(registry);
         }
-        for (var limit : node.counters().refusals().keySet()) {
+        for (var limit : node.counters().rejections().keySet()) {
             FunctionCounter.builder(
-                            "raft.refusals",
+                            "raft.rejections",
                             node,
-                            member -> member.counters().refusals().getOrDefault(limit, 0L))
+                            member -> member.counters().rejections().getOrDefault(limit, 0L))
                     .description("requests refused because of a limit")
                     .tags(tags.and("limit", limit))
                     .register(registry);

@@ -51,7 +51,7 @@ class RaftMetersTest {
 
     private RaftNode<Integer> start(MemberId member, @Nullable Membership bootstrap) {
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         new ThreadRuntime("member-" + member),
                         new MemoryLog(),
                         network.of(member),
@@ -95,7 +95,7 @@ class RaftMetersTest {
 
         assertThat(count("raft.elections.won")).isEqualTo(1);
         assertThat(count("raft.disk.writes")).isPositive();
-        assertThat(registry.get("raft.refusals").tag("limit", "requestSize").functionCounter())
+        assertThat(registry.get("raft.rejections").tag("limit", "requestSize").functionCounter())
                 .extracting(counter -> counter.count())
                 .isEqualTo(1.0);
     }

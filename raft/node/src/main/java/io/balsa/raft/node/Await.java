@@ -129,7 +129,7 @@ public final class Await {
                                 requests.read(
                                         Consistency.LINEARIZABLE,
                                         runningMember::state,
-                                        RequestOptions.DEFAULT.within(patience)))
+                                        RequestOptions.DEFAULT.withTimeout(patience)))
                 .begin(within);
     }
 

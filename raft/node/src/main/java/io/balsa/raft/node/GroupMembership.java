@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
 /// then ask again.
 ///
 /// [#handOverLeadership] is for the leader alone. Other members refuse with
-/// [RaftException.ChangeRefused], which names the leader and its address if known. [#found] and
+/// [RaftException.ChangeRefused], which names the leader and its address if known. [#bootstrap] and
 /// [#vouchForThisMember] concern the member on which they are called, and need no leader.
 public final class GroupMembership {
     /// Ends when the disk answers or the member stops.
@@ -54,7 +54,7 @@ public final class GroupMembership {
     /// crash does not make it forget the group. To wait for a leader, use [Await#leader]. Fails
     /// with [RaftException.ChangeRefused] if this member already belongs to a group, or is not a
     /// voter of `first`.
-    public CompletableFuture<RaftState> found(Membership first) {
+    public CompletableFuture<RaftState> bootstrap(Membership first) {
         MembershipFormat.checkAddresses(first.addresses());
         var begun = new CompletableFuture<Void>();
         var limit = runningMember.inbox().offer(new Inbox.Item.CreateGroup<>(first, begun));

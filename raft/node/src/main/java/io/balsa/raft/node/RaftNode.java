@@ -249,5 +249,5 @@ public final class RaftNode<R> implements AutoCloseable {
     ///   led with a quorum; it may not know what was committed since then. [Long#MAX_VALUE] for
     ///   never
     public record LocalRead<T>(
-            T answer, long appliedIndex, long commitIndex, long leaderHeardNanosAgo) {}
+            T result, long appliedIndex, long commitIndex, long leaderHeardNanosAgo) {}
 }

@@ -36,7 +36,7 @@ public record RequestOptions(
 
     /// Waits this long for the answer. After that, it is unknown whether a command was applied
     /// ([RaftException.OutcomeUnknown]), and a read fails with [RaftException.TimedOut].
-    public RequestOptions within(Duration patience) {
+    public RequestOptions withTimeout(Duration patience) {
         return new RequestOptions(term, Math.max(1, Nanos.of(patience)), isUncopied, reader);
     }
 

@@ -1,8 +1,8 @@
 /// Runs a member of a group. This package is the public API for programs that embed Raft.
 ///
 /// Programs use a [RaftNode]. To start one, create a [RaftSetup] with a [StateMachine] and a
-/// [RaftSetup.World]: a [NodeRuntime] (clock and threads), a log store (disk) and a [Transport]
-/// (network). The simulator replaces only this world. What a member measures is in
+/// [RaftSetup.Environment]: a [NodeRuntime] (clock and threads), a log store (disk) and a
+/// [Transport] (network). The simulator replaces only this world. What a member measures is in
 /// [io.balsa.raft.node.metrics], and its threads and clock are in [io.balsa.raft.node.runtime].
 ///
 /// Inside, work runs on lanes. Each has its own queue, and there are no locks:

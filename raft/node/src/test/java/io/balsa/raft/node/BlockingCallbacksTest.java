@@ -61,7 +61,7 @@ class BlockingCallbacksTest {
         var limits = NodeLimits.DEFAULT.withRequestsWithin(Duration.ofSeconds(1));
         try (var group = LocalGroup.of(1, limits)) {
             var node = group.leader();
-            var patient = RequestOptions.DEFAULT.within(LocalGroup.LONG);
+            var patient = RequestOptions.DEFAULT.withTimeout(LocalGroup.LONG);
             for (var consistency : Consistency.values()) {
                 Supplier<Boolean> question =
                         () ->

@@ -82,7 +82,7 @@ class DivergenceTest {
         for (var id = size; id >= 1; id--) {
             var member = MemberId.of(id);
             var world =
-                    new RaftSetup.World(
+                    new RaftSetup.Environment(
                             new ThreadRuntime("member-" + id),
                             id == size ? logOfTheLast : new MemoryLog(),
                             network.of(member),

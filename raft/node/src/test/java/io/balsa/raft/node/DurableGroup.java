@@ -75,7 +75,7 @@ final class DurableGroup implements AutoCloseable {
         var machine = new Words();
         machines.put(member, machine);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         new ThreadRuntime("member-" + id),
                         SegmentedLog.open(disk, SEGMENT_BYTES),
                         DiskSnapshots.open(disk),

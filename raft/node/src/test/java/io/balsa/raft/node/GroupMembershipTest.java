@@ -37,12 +37,12 @@ class GroupMembershipTest {
             var one = LocalGroup.voters(1);
 
             assertThat(node.state().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
-            var begun = node.membership().found(one).join();
+            var begun = node.membership().bootstrap(one).join();
             assertThat(begun.membership()).isEqualTo(one);
             assertThat(begun.log().durableIndex()).isPositive();
             node.await().role(Role.Leader.class, LocalGroup.LONG).join();
 
-            assertThat(reason(node.membership().found(one)))
+            assertThat(reason(node.membership().bootstrap(one)))
                     .isEqualTo(new ChangeRejection.GroupExists(new EntryId(1, 1)));
         }
     }
@@ -52,11 +52,11 @@ class GroupMembershipTest {
         try (var strangers = LocalGroup.of(0)) {
             var node = strangers.start(2, null, new ThreadRuntime("member-2"));
 
-            assertThat(reason(node.membership().found(LocalGroup.voters(1))))
+            assertThat(reason(node.membership().bootstrap(LocalGroup.voters(1))))
                     .isEqualTo(new ChangeRejection.NotAnInitialVoter(MemberId.of(2)));
             assertThat(node.state().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
             node.close();
-            assertThat(node.membership().found(LocalGroup.voters(2)).exceptionNow())
+            assertThat(node.membership().bootstrap(LocalGroup.voters(2)).exceptionNow())
                     .isInstanceOf(RaftException.Stopped.class);
         }
     }

@@ -99,7 +99,7 @@ public final class LocalGroup implements AutoCloseable {
         var log = new ArrayList<String>();
         applied.put(id, log);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         runtime,
                         logs.apply(id),
                         network.of(id),

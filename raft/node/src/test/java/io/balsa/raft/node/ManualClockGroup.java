@@ -52,7 +52,7 @@ public final class ManualClockGroup implements AutoCloseable {
         var applied = new ArrayList<String>();
         words.put(id, applied);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         runtime,
                         new MemoryLog(),
                         network.of(MemberId.of(id)),

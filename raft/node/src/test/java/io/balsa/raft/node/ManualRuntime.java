@@ -35,9 +35,10 @@ public final class ManualRuntime implements NodeRuntime {
     }
 
     /// A world on this runtime, with nobody else in it.
-    public RaftSetup.World world(LogStore store) {
+    public RaftSetup.Environment world(LogStore store) {
         var transport = new InProcessTransport().of(MemberId.of(1));
-        return new RaftSetup.World(this, store, transport, new SplittableRandom(1), Observer.NONE);
+        return new RaftSetup.Environment(
+                this, store, transport, new SplittableRandom(1), Observer.NONE);
     }
 
     public int lanes() {

@@ -89,7 +89,7 @@ public final class MemberDisk {
         var log = openLog();
         var snapshots = openSnapshots();
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         runtime,
                         log,
                         snapshots,

@@ -135,7 +135,7 @@ class ProposalsTest {
             var leader = group.leader();
             group.network().cut(leader.state().member());
 
-            var answer = leader.propose(command("x"), RequestOptions.DEFAULT.within(SECOND));
+            var answer = leader.propose(command("x"), RequestOptions.DEFAULT.withTimeout(SECOND));
 
             assertThat(answer)
                     .failsWithin(LocalGroup.LONG)
@@ -193,7 +193,7 @@ class ProposalsTest {
             runtime.run();
             var local = node.read(Consistency.LOCAL, () -> 1);
             var linearizable = node.read(Consistency.LINEARIZABLE, () -> 1);
-            var patient = RequestOptions.DEFAULT.within(SECOND.plus(SECOND));
+            var patient = RequestOptions.DEFAULT.withTimeout(SECOND.plus(SECOND));
             var later = node.read(Consistency.LOCAL, () -> 1, patient);
 
             runtime.pass(SECOND.toNanos() - 1);

@@ -67,7 +67,7 @@ class RaftNodeTest {
         var log = new ArrayList<String>();
         applied.put(id, log);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         new ThreadRuntime("member-" + id),
                         new CheckedLogStore(store),
                         network.of(id),
@@ -148,7 +148,7 @@ class RaftNodeTest {
 
     private static void awaitRefusal(RaftNode<String> leader) throws Exception {
         var deadline = System.nanoTime() + PATIENCE.toNanos();
-        var soon = RequestOptions.DEFAULT.within(Duration.ofMillis(10));
+        var soon = RequestOptions.DEFAULT.withTimeout(Duration.ofMillis(10));
         while (System.nanoTime() < deadline) {
             var refusal = leader.propose(UTF_8.encode("more"), soon).handle((_, e) -> e).join();
             if (refusal instanceof RaftException.DiskFull) {

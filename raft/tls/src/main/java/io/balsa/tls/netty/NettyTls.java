@@ -54,7 +54,7 @@ public final class NettyTls {
 
     /// For connections that this process opens. The caller must check that the server's certificate
     /// is valid for its host name.
-    public static NettyTls dialling(Credentials credentials, List<String> protocols) {
+    public static NettyTls forClient(Credentials credentials, List<String> protocols) {
         return new NettyTls(credentials, true, ClientAuth.NONE, protocols);
     }
 
@@ -62,7 +62,7 @@ public final class NettyTls {
     ///
     /// @param demand must clients show a certificate?
     /// @param protocols the offered protocols, in order of preference; empty if both sides know it
-    public static NettyTls listening(
+    public static NettyTls forServer(
             Credentials credentials, ClientAuth demand, List<String> protocols) {
         return new NettyTls(credentials, false, demand, protocols);
     }

@@ -52,7 +52,7 @@ final class TestCredentials implements AutoCloseable {
             return null;
         }
         var pair = signer.issue(name).write(folder, name);
-        return new TlsFiles.Own(pair.certificate(), pair.key());
+        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
     }
 
     @Override

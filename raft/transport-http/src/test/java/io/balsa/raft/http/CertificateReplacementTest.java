@@ -158,7 +158,8 @@ class CertificateReplacementTest {
     private TlsFiles write(MemberId member, TestAuthority authority) throws IOException {
         var trusted = authority.write(folder.resolve(member + "-ca.pem"));
         var pair = authority.issue("member").write(folder, member.toString());
-        return new TlsFiles(new TlsFiles.Own(pair.certificate(), pair.key()), trusted);
+        return new TlsFiles(
+                new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
     }
 
     private SocketTransport open(

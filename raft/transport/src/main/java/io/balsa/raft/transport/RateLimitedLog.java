@@ -53,14 +53,14 @@ public final class RateLimitedLog {
 
     /// `subject` has just been logged elsewhere, so nothing is logged about it before the interval
     /// is over.
-    public synchronized void settle(String subject) {
+    public synchronized void suppress(String subject) {
         var known = new Subject();
         known.loggedAt = nanoClock.getAsLong();
         subjects.put(subject, known);
     }
 
     /// Logs `message`, unless `subject` was logged recently. Returns whether it did.
-    public synchronized boolean about(String subject, String message) {
+    public synchronized boolean warn(String subject, String message) {
         var now = nanoClock.getAsLong();
         var known = subjects.get(subject);
         if (known == null) {

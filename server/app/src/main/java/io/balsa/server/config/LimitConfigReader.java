@@ -117,7 +117,7 @@ final class LimitConfigReader {
                 count("reads_max", usual.readsMax()),
                 bytes("entry_cache_bytes_max", usual.recentBytesMax()),
                 bytes("unapplied_bytes_max", usual.unappliedBytesMax()),
-                usual.requestNanosMax());
+                usual.requestTimeoutNanos());
     }
 
     int count(String key, int otherwise) {

@@ -85,7 +85,9 @@ final class SecurityConfigReader {
         }
         var files =
                 new TlsFiles(
-                        new TlsFiles.Own(certificate, key), authorities, section.equals(PEERS));
+                        new TlsFiles.CertificateAndKey(certificate, key),
+                        authorities,
+                        section.equals(PEERS));
         check(section, files);
         return files;
     }

@@ -96,7 +96,7 @@ final class SnapshotConfigReader {
                                 "snapshot.transfer_chunk_timeout_ms",
                                 NANOSECONDS.toMillis(usual.chunkNanosMax()),
                                 CHUNK_MILLIS_MAX)),
-                (int) positive("snapshot.transfer_attempts_max", usual.triesMax(), TRIES_MAX),
+                (int) positive("snapshot.transfer_attempts_max", usual.attemptsMax(), TRIES_MAX),
                 (int) positive("snapshot.transfers_max", usual.transfersMax(), TRANSFERS_MAX));
     }
 

@@ -47,7 +47,7 @@ final class HttpResponses {
 
     static void cutOff(ChannelHandlerContext context) {
         var client = context.channel().remoteAddress();
-        LIMITED_LOG.about(
+        LIMITED_LOG.warn(
                 "unread answers",
                 client + " did not read its answer within limits.response_timeout_ms");
         var _ = context.close();

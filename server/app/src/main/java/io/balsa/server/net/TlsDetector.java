@@ -52,7 +52,7 @@ final class TlsDetector extends OptionalSslHandler {
                 context.fireExceptionCaught(failure);
             } else {
                 var client = context.channel().remoteAddress();
-                LOG.about(
+                LOG.warn(
                         why.get(),
                         "closed the connection of client %s: %s".formatted(client, why.get()));
                 var _ = context.close();

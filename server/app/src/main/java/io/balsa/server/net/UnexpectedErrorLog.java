@@ -22,7 +22,7 @@ public final class UnexpectedErrorLog {
         log.debug("{}", what, failure);
         var trace = failure.getStackTrace();
         var place = trace.length == 0 ? "an unknown place" : trace[0].toString();
-        rateLimitedLog.about(
+        rateLimitedLog.warn(
                 failure.getClass() + place,
                 "%s: %s, at %s (all of it at the level debug)".formatted(what, failure, place));
     }

@@ -13,7 +13,7 @@ final class CertificateLoader {
     static Credentials open(OpenResources parts, String name, TlsFiles files)
             throws StartException {
         try {
-            return parts.keep(Credentials.open(name, files));
+            return parts.add(Credentials.open(name, files));
         } catch (TlsException broken) {
             throw new StartException(
                     "no TLS for %s: %s".formatted(name, broken.getMessage()), broken);

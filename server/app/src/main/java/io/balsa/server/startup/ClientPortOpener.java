@@ -154,7 +154,7 @@ final class ClientPortOpener {
         var listen = config.http().listen();
         try {
             var port =
-                    parts.keep(
+                    parts.add(
                             ClientPort.open(
                                     config.http().socketAddresses(),
                                     handlers,
@@ -245,7 +245,7 @@ final class ClientPortOpener {
         } else if (config.security().admin().admitsCertificates()) {
             demand = ClientAuth.OPTIONAL;
         }
-        return NettyTls.listening(credentials, demand, ClientPort.PROTOCOLS);
+        return NettyTls.forServer(credentials, demand, ClientPort.PROTOCOLS);
     }
 
     private HttpHandler http(MemberServices services, List<BindableService> etcd) {
@@ -263,7 +263,7 @@ final class ClientPortOpener {
         var api = new HttpApi(routes, services.pipeline());
         Supplier<Membership> members = () -> services.store().state().membership();
         new HttpRouteTable(services, etcd, self, config.metrics().enabled()).addTo(api);
-        api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.keep(RecentAuditLines.attached())));
+        api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
                 api, config.console(), self.cluster(), () -> urls.reachable(members.get()));
         var pages =

@@ -43,15 +43,15 @@ record Gate(Pipeline pipeline, AccessControl access, Login login) {
                         store,
                         authenticator,
                         new AdminPolicy(admin.token() != null, admin.admitsCertificates()));
-        var budgets = parts.keep(new Budgets(timer, timeoutNanos));
-        var passwords = parts.keep(new Passwords(timer, timeoutNanos, System::nanoTime));
+        var budgets = parts.add(new Budgets(timer, timeoutNanos));
+        var passwords = parts.add(new Passwords(timer, timeoutNanos, System::nanoTime));
         return new Gate(new Pipeline(access, budgets), access, new Login(store, passwords, tokens));
     }
 
     private static @Nullable AdminToken adminToken(@Nullable TokenFile file, OpenResources parts)
             throws StartException {
         try {
-            return file == null ? null : parts.keep(AdminToken.open(file));
+            return file == null ? null : parts.add(AdminToken.open(file));
         } catch (TokenFile.UnusableException unusable) {
             throw new StartException("no admin token: " + unusable.getMessage(), unusable);
         }

@@ -39,7 +39,7 @@ record MetricsPortOpener(ServerConfig config, OpenResources parts) {
         var limits = usual.withConnectionsMax(connections).withMemory(Memory.ofHeap(1, 5));
         try {
             var port = ClientPort.open(listen.socketAddress(), List.of(), routes, limits);
-            var address = listen.withPort(parts.keep(port).address().getPort());
+            var address = listen.withPort(parts.add(port).address().getPort());
             LOG.info("metrics at http://{}/metrics", address);
         } catch (IOException failure) {
             throw StartExceptions.port("metrics", listen, "metrics.listen_addr", failure);

@@ -55,7 +55,7 @@ public final class PeerPortOpener {
                         KvStore.VERSION);
         try {
             var transport =
-                    parts.keep(
+                    parts.add(
                             SocketTransport.open(
                                     protocol(config, ports),
                                     identity,

@@ -55,8 +55,8 @@ final class Preflight {
         var folder = config.node().dataDirectory();
         try {
             var cluster = ClusterId.inForce(config);
-            var directory = parts.keep(DataDirectory.open(folder, cluster, config.node().id()));
-            parts.keep(directory.claim());
+            var directory = parts.add(DataDirectory.open(folder, cluster, config.node().id()));
+            parts.add(directory.claim());
             tryDisk(directory.disk("probe"));
             return directory;
         } catch (IOException failure) {

@@ -37,10 +37,10 @@ public final class RaftNodeStarter {
         try {
             var setup = setup(store, disks, transport);
             var node = RaftNode.start(config.raft().checksContracts() ? setup.checked() : setup);
-            parts.handOver(disks.log());
-            parts.handOver(disks.snapshots());
-            parts.handOver(disks.claim());
-            return parts.keep(node);
+            parts.release(disks.log());
+            parts.release(disks.snapshots());
+            parts.release(disks.claim());
+            return parts.add(node);
         } catch (UncheckedIOException failure) {
             throw StartExceptions.data(
                     config.node().dataDirectory(), requireNonNull(failure.getCause()));
@@ -52,7 +52,7 @@ public final class RaftNodeStarter {
         var id = config.node().id();
         var raft = config.raft();
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         transport.runtime(new ThreadRuntime("member-" + id)),
                         disks.log(),
                         disks.snapshots(),

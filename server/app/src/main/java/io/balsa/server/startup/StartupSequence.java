@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
-import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
@@ -92,10 +91,10 @@ public final class StartupSequence {
     public OpenedMember open() throws StartException {
         var loading = ClientPortOpener.loadLibraries();
         var disks = StorageOpener.open(config, parts);
-        var metrics = parts.keep(new ServerMetrics(config.node().id()));
+        var metrics = parts.add(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
         var replica = StoreOpener.open(config, disks.pairs(), parts);
-        var leaseClock = LeaseClock.of(replica, () -> NANOSECONDS.toMillis(System.nanoTime()));
+        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(System.nanoTime()));
         var node =
                 new RaftNodeStarter(config, parts, observer(metrics))
                         .start(replica, disks, transport);
@@ -205,10 +204,10 @@ public final class StartupSequence {
 
     private WatchHub watches(RaftNode<?> node, KvStore store, ServerMetrics metrics) {
         var limits = config.limits().watches();
-        var watches = parts.keep(WatchHub.start(store.changes(), WatchResponses::encode, limits));
+        var watches = parts.add(WatchHub.start(store.changes(), WatchResponses::encode, limits));
         var _ = watches.failure().thenAccept(failure::complete);
         metrics.bindWatches(watches::statistics);
-        parts.keep(node.watchGroup(state -> endIfRemoved(watches, state)));
+        parts.add(node.watchGroup(state -> endIfRemoved(watches, state)));
         return watches;
     }
 
@@ -228,7 +227,7 @@ public final class StartupSequence {
         var clock =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("requests-clock").factory());
-        parts.keep(clock::shutdownNow);
+        parts.add(clock::shutdownNow);
         return clock;
     }
 }

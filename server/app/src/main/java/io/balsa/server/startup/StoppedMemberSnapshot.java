@@ -61,7 +61,7 @@ public final class StoppedMemberSnapshot {
     private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
         var folder = Files.createTempDirectory(parent, "balsa-pairs-");
         Closeable deletion = () -> FileDisk.deleteDirectory(folder);
-        parts.keep(deletion);
+        parts.add(deletion);
         return StoreOpener.onDisk(folder, true, parts);
     }
 

@@ -33,8 +33,8 @@ public final class StorageOpener {
         var folder = config.node().dataDirectory();
         try {
             var stores = stores(config, directory);
-            var log = parts.keep(stores.log());
-            var snapshots = parts.keep(stores.snapshots());
+            var log = parts.add(stores.log());
+            var snapshots = parts.add(stores.snapshots());
             stores.repairs().forEach(repair -> LOG.warn("in {}: {}", folder, repair));
             var pairs = directory.subdirectory(StoreOpener.FOLDER);
             return new Disks(ClusterId.inForce(config), log, snapshots, pairs, directory.claim());

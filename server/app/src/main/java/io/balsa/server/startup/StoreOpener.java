@@ -36,7 +36,7 @@ final class StoreOpener {
     /// A store with its pairs in `folder`, which is empty or missing.
     static KvStore onDisk(Path folder, boolean compresses, OpenResources parts) throws IOException {
         RocksLibrary.load();
-        return new KvStore(parts.keep(RocksPairs.create(folder, compresses)));
+        return new KvStore(parts.add(RocksPairs.create(folder, compresses)));
     }
 
     /// Where a running member sorts its pairs.

@@ -171,7 +171,7 @@ class EveryFieldTest {
                                 5,
                                 6,
                                 7,
-                                usual.requestNanosMax()));
+                                usual.requestTimeoutNanos()));
     }
 
     @Test

@@ -46,7 +46,9 @@ class SecurityTest {
                     assertThat(tls.demandsCertificate()).isTrue();
                     assertThat(tls.files().authorities()).isEqualTo(folder.resolve("ca.pem"));
                 });
-        var own = new TlsFiles.Own(folder.resolve("peers.pem"), folder.resolve("peers-key.pem"));
+        var own =
+                new TlsFiles.CertificateAndKey(
+                        folder.resolve("peers.pem"), folder.resolve("peers-key.pem"));
         assertThat(security.peers())
                 .isEqualTo(new TlsFiles(own, folder.resolve("ca.pem")).asPeer());
         assertThat(security.admin().token()).isEqualTo(new TokenFile(folder.resolve("token")));

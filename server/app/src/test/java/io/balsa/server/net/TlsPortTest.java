@@ -172,9 +172,9 @@ class TlsPortTest {
                         .createSocket(InetAddress.getLoopbackAddress(), port.address().getPort());
     }
 
-    private TlsFiles.Own own(TestAuthority signer, String name) throws IOException {
+    private TlsFiles.CertificateAndKey own(TestAuthority signer, String name) throws IOException {
         var pair = signer.issue(name).write(folder, name);
-        return new TlsFiles.Own(pair.certificate(), pair.key());
+        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
     }
 
     private ClientPort port(ClientAuth demand) throws Exception {
@@ -184,7 +184,7 @@ class TlsPortTest {
                             request.target().path() + " " + request.connection().hasCertificate();
                     return completedStage(HttpResponse.text(200, text));
                 };
-        var tls = NettyTls.listening(credentials(server), demand, ClientPort.PROTOCOLS);
+        var tls = NettyTls.forServer(credentials(server), demand, ClientPort.PROTOCOLS);
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var services = List.of(new EchoService());
         return keep(
@@ -208,7 +208,7 @@ class TlsPortTest {
     }
 
     private ManagedChannel grpc(ClientPort port, TlsFiles files) throws Exception {
-        var tls = NettyTls.dialling(credentials(files), List.of(NettyTls.HTTP_2));
+        var tls = NettyTls.forClient(credentials(files), List.of(NettyTls.HTTP_2));
         var channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port.address().getPort())
                         .sslContext(tls.context())

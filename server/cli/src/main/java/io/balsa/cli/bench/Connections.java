@@ -45,7 +45,7 @@ final class Connections implements AutoCloseable {
                 switch (security) {
                     case ConnectionSecurity.Plaintext _, ConnectionSecurity.InProcess _ -> null;
                     case ConnectionSecurity.Tls(var credentials) ->
-                            NettyTls.dialling(credentials, List.of(NettyTls.HTTP_2));
+                            NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
                 };
         var endpoints = target.endpoints();
         var channels =

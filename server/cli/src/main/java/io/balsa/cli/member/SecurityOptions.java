@@ -95,9 +95,12 @@ public final class SecurityOptions {
             }
             return new ConnectionSecurity.Plaintext();
         }
-        var own = certificate == null || key == null ? null : new TlsFiles.Own(certificate, key);
+        var own =
+                certificate == null || key == null
+                        ? null
+                        : new TlsFiles.CertificateAndKey(certificate, key);
         try {
-            return new ConnectionSecurity.Tls(Credentials.once(new TlsFiles(own, authorities)));
+            return new ConnectionSecurity.Tls(Credentials.loadOnce(new TlsFiles(own, authorities)));
         } catch (TlsException broken) {
             throw CommandLineFailure.usage(String.valueOf(broken.getMessage()));
         }

@@ -171,7 +171,7 @@ final class EtcdConnection implements AutoCloseable {
         return switch (security) {
             case ConnectionSecurity.Plaintext() -> builder.usePlaintext().build();
             case ConnectionSecurity.Tls(var credentials) -> {
-                var tls = NettyTls.dialling(credentials, List.of(NettyTls.HTTP_2));
+                var tls = NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
                 yield builder.sslContext(tls.context()).build();
             }
             case ConnectionSecurity.InProcess(var channel) -> channel.get().build();

@@ -34,7 +34,7 @@ final class MembershipRoutes {
         var self = node.state().member();
         var first =
                 Membership.ofVoters(new TreeMap<>(Map.of(self, engine.raftAddress().toString())));
-        var _ = node.membership().found(first).get();
+        var _ = node.membership().bootstrap(first).get();
         var _ = node.await().leader(PATIENCE).get();
         return JsonResponses.ok(JsonResponses.nothing());
     }

@@ -67,7 +67,7 @@ final class DiskWriter {
     /// @param link the way to the others
     /// @param inbox hears of what is done
     DiskWriter(
-            RaftSetup.World world,
+            RaftSetup.Environment world,
             Transport.Link link,
             Inbox<?> inbox,
             NodeMetrics metrics,

@@ -32,7 +32,7 @@ final class LogReader {
     /// @param end its last entries, as far as they are in memory; they may not be on disk yet
     record Request(Send send, List<Entry> end) {}
 
-    LogReader(RaftSetup.World world, Transport.Link link, Consumer<Throwable> onFailure) {
+    LogReader(RaftSetup.Environment world, Transport.Link link, Consumer<Throwable> onFailure) {
         lane = world.runtime().lane("read", this::run);
         store = world.store();
         this.link = link;

@@ -13,13 +13,13 @@ public final class OpenResources implements AutoCloseable {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /// Also closes `part`.
-    public synchronized <T extends AutoCloseable> T keep(T part) {
+    public synchronized <T extends AutoCloseable> T add(T part) {
         open.push(part);
         return part;
     }
 
     /// No longer closes `part`, because somebody else does.
-    public synchronized void handOver(AutoCloseable part) {
+    public synchronized void release(AutoCloseable part) {
         open.remove(part);
     }
 

@@ -169,7 +169,7 @@ class ApplierTest {
     private static RaftSetup<Integer> setup(
             MemorySnapshots snapshots, StateMachine<Integer> machine) {
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         new ManualRuntime(),
                         new MemoryLog(),
                         snapshots,

@@ -147,7 +147,7 @@ class NodeMetricsTest {
             assertThat(counters.of(RaftCounter.ENTRIES_APPLIED)).isEqualTo(1);
             assertThat(counters.of(RaftCounter.READS_LOCAL)).isEqualTo(1);
             assertThat(counters.of(RaftCounter.READS_LINEARIZABLE)).isEqualTo(1);
-            assertThat(counters.refusals())
+            assertThat(counters.rejections())
                     .containsEntry("requestSize", 1L)
                     .containsEntry("disk", 0L);
             assertThat(node.diskWrites().count()).isEqualTo(counters.diskWrites());

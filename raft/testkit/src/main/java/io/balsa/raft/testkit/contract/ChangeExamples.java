@@ -44,7 +44,7 @@ final class ChangeExamples {
         messages.add(new ChangeAnswer(10, new ChangeOutcome.Pending()));
         messages.add(new ChangeAnswer(10, new ChangeOutcome.Done(reached)));
         for (var refusal : refusals()) {
-            messages.add(new ChangeAnswer(11, new ChangeOutcome.Refused(refusal)));
+            messages.add(new ChangeAnswer(11, new ChangeOutcome.Rejected(refusal)));
         }
         return messages;
     }

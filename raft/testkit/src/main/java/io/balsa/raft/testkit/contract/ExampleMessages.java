@@ -142,7 +142,7 @@ public final class ExampleMessages {
                 new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),
-                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.REFUSED, 0));
+                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.REJECTED, 0));
     }
 
     private static SnapshotId snapshot() {

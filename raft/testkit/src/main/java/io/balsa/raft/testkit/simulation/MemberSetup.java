@@ -14,7 +14,7 @@ record MemberSetup<R>(Scenario scenario, SystemUnderTest<R> systemUnderTest) {
     RaftSetup<R> setup(
             MemberId id,
             @Nullable Membership founders,
-            RaftSetup.World world,
+            RaftSetup.Environment world,
             StateMachine<R> machine) {
         return new RaftSetup<>(
                         id,

@@ -131,7 +131,7 @@ final class SimulatedMember<R> {
                 new ObservedMember(
                         id, group.watch(), group.coverage(), this::onTurn, registers::digest);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         process,
                         new ObservedLogStore(
                                 new CheckedLogStore(stores.log()),
@@ -154,7 +154,8 @@ final class SimulatedMember<R> {
     }
 
     /// Null if the disk has no room to finish what a crash interrupted.
-    private @Nullable RaftNode<R> begin(RaftSetup.World world, RegisterStateMachine<R> registers) {
+    private @Nullable RaftNode<R> begin(
+            RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var founders = isFounder ? group.founders() : null;
         var watched = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
         var setup = memberSetup.setup(id, founders, world, watched);

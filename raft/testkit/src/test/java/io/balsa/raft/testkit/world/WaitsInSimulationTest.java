@@ -38,7 +38,7 @@ class WaitsInSimulationTest {
         var process = machine.boot();
         var one = MemberId.of(1);
         var world =
-                new RaftSetup.World(
+                new RaftSetup.Environment(
                         process,
                         new MemoryLog(),
                         new Nobody(),

@@ -68,7 +68,7 @@ final class ChangeDecoder {
                 yield new MembershipChange.SetAddress(
                         MemberId.of(moved.getMember()), moved.getAddress());
             }
-            case AT_ONCE -> {
+            case IMMEDIATE -> {
                 demand(wire.getChangesCount() == 1, "one change is made at once");
                 yield new MembershipChange.Immediate(change(wire.getChanges(0)));
             }
@@ -108,7 +108,7 @@ final class ChangeDecoder {
                                         entryId(done.getEntry()),
                                         MembershipFormat.decode(payload)));
                     }
-                    case REFUSED -> new ChangeOutcome.Refused(refusal(wire.getRefused()));
+                    case REFUSED -> new ChangeOutcome.Refused(refusal(wire.getRejected()));
                     case OUTCOME_NOT_SET ->
                             throw new MalformedFrame("a change has no outcome known here");
                 };
@@ -121,13 +121,14 @@ final class ChangeDecoder {
                     new ChangeRejection.NotLeader(wire.getMember() == 0 ? null : member(wire));
             case NOT_READY -> new ChangeRejection.NotReady();
             case IN_PROGRESS -> new ChangeRejection.InProgress(entryId(wire.getEntry()));
-            case TOO_MANY_UNALTERED -> new ChangeRejection.TooManyNoOpChanges(wire.getLimit());
-            case MOVED_ON -> new ChangeRejection.MembershipMismatch(entryId(wire.getEntry()));
+            case TOO_MANY_NO_OP_CHANGES -> new ChangeRejection.TooManyNoOpChanges(wire.getLimit());
+            case MEMBERSHIP_MISMATCH ->
+                    new ChangeRejection.MembershipMismatch(entryId(wire.getEntry()));
             case GROUP_EXISTS -> new ChangeRejection.GroupExists(entryId(wire.getEntry()));
             case EMPTY_MEMBERSHIP -> new ChangeRejection.EmptyMembership();
             case NO_MAJORITY_LEFT ->
                     new ChangeRejection.NoMajorityLeft(
-                            (int) natural(wire.getAnswering(), "answering"),
+                            (int) natural(wire.getResponsive(), "answering"),
                             (int) natural(wire.getLimit(), "voters"));
             case TRANSFERRING -> new ChangeRejection.Transferring(member(wire));
             case TRANSFER_TIMED_OUT -> new ChangeRejection.TransferTimedOut(member(wire));
@@ -144,7 +145,7 @@ final class ChangeDecoder {
             case REUSED_ID -> new ChangeRejection.ReusedId(member(wire));
             case NOT_CAUGHT_UP -> new ChangeRejection.NotCaughtUp(member(wire));
             case CANCELLED_BY_REMOVAL -> new ChangeRejection.CancelledByRemoval(member(wire));
-            case NOT_A_FOUNDER -> new ChangeRejection.NotAnInitialVoter(member(wire));
+            case NOT_AN_INITIAL_VOTER -> new ChangeRejection.NotAnInitialVoter(member(wire));
             case NOT_A_VOTER -> new ChangeRejection.NotAVoter(member(wire));
             case TOO_FAR_BEHIND -> new ChangeRejection.TooFarBehind(member(wire));
             default -> throw new MalformedFrame("a refusal gives no reason known here");

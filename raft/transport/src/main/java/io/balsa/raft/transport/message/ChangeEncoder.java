@@ -60,7 +60,7 @@ final class ChangeEncoder {
                     members(Kind.REMOVE_LEARNERS, learners);
             case MembershipChange.SetAddress(var member, var address) ->
                     addresses(Kind.SET_ADDRESS, Map.of(member, address));
-            case MembershipChange.Immediate(var inner) -> changes(Kind.AT_ONCE, List.of(inner));
+            case MembershipChange.Immediate(var inner) -> changes(Kind.IMMEDIATE, List.of(inner));
             case MembershipChange.Batch(var changes) -> changes(Kind.BATCH, changes);
         };
     }
@@ -98,7 +98,7 @@ final class ChangeEncoder {
                                             ByteString.copyFrom(
                                                     MembershipFormat.encode(
                                                             reached.membership()))));
-            case ChangeOutcome.Refused(var reason) -> wire.setRefused(wire(reason));
+            case ChangeOutcome.Refused(var reason) -> wire.setRejected(wire(reason));
         };
     }
 
@@ -108,12 +108,13 @@ final class ChangeEncoder {
             case ChangeRejection.NotReady() -> because(Reason.NOT_READY);
             case ChangeRejection.InProgress(var id) -> about(Reason.IN_PROGRESS, id);
             case ChangeRejection.TooManyNoOpChanges(var limit) ->
-                    because(Reason.TOO_MANY_UNALTERED).setLimit(limit);
-            case ChangeRejection.MembershipMismatch(var id) -> about(Reason.MOVED_ON, id);
+                    because(Reason.TOO_MANY_NO_OP_CHANGES).setLimit(limit);
+            case ChangeRejection.MembershipMismatch(var id) ->
+                    about(Reason.MEMBERSHIP_MISMATCH, id);
             case ChangeRejection.GroupExists(var id) -> about(Reason.GROUP_EXISTS, id);
             case ChangeRejection.EmptyMembership() -> because(Reason.EMPTY_MEMBERSHIP);
             case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
-                    because(Reason.NO_MAJORITY_LEFT).setAnswering(answering).setLimit(voters);
+                    because(Reason.NO_MAJORITY_LEFT).setResponsive(answering).setLimit(voters);
             case ChangeRejection.MemberRelated reason -> about(reasonOf(reason), reason.member());
             case ChangeRejection.Transferring(var to) -> about(Reason.TRANSFERRING, to);
             case ChangeRejection.TransferTimedOut(var to) -> about(Reason.TRANSFER_TIMED_OUT, to);
@@ -129,7 +130,7 @@ final class ChangeEncoder {
             case ChangeRejection.ReusedId _ -> Reason.REUSED_ID;
             case ChangeRejection.NotCaughtUp _ -> Reason.NOT_CAUGHT_UP;
             case ChangeRejection.CancelledByRemoval _ -> Reason.CANCELLED_BY_REMOVAL;
-            case ChangeRejection.NotAnInitialVoter _ -> Reason.NOT_A_FOUNDER;
+            case ChangeRejection.NotAnInitialVoter _ -> Reason.NOT_AN_INITIAL_VOTER;
             case ChangeRejection.NotAVoter _ -> Reason.NOT_A_VOTER;
             case ChangeRejection.TooFarBehind _ -> Reason.TOO_FAR_BEHIND;
         };

@@ -69,9 +69,9 @@ public final class MessageDecoder {
                     new AppendEntriesDecoder(envelope.getAppendEntries()).read(payloads);
             case PROPOSAL -> proposal(envelope.getProposal());
             case PROPOSAL_ACCEPTED -> accepted(envelope.getProposalAccepted());
-            case PROPOSAL_REFUSED -> refused(envelope.getProposalRefused());
+            case PROPOSAL_REJECTED -> refused(envelope.getProposalRejected());
             case CHANGE_REQUEST -> ChangeDecoder.request(envelope.getChangeRequest());
-            case CHANGE_ANSWER -> ChangeDecoder.answer(envelope.getChangeAnswer());
+            case CHANGE_RESPONSE -> ChangeDecoder.answer(envelope.getChangeResponse());
             case SNAPSHOT_CHUNK -> snapshotChunk(envelope.getSnapshotChunk());
             case SNAPSHOT_ACK -> snapshotAck(envelope.getSnapshotAck());
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
@@ -84,7 +84,7 @@ public final class MessageDecoder {
             case APPENDED -> appended(envelope.getAppended());
             case CONFLICT -> conflict(envelope.getConflict());
             case HEARTBEAT -> heartbeat(envelope.getHeartbeat());
-            case HEARTBEAT_ANSWER -> heartbeatAnswer(envelope.getHeartbeatAnswer());
+            case HEARTBEAT_RESPONSE -> heartbeatAnswer(envelope.getHeartbeatResponse());
             case COMMIT_NOTICE -> {
                 var notice = envelope.getCommitNotice();
                 yield new Message.CommitNotice(
@@ -223,7 +223,7 @@ public final class MessageDecoder {
                 natural(digest.getLastIndex(), "last_index"),
                 digest.getEntries(),
                 new StateDigest(digest.getStateFormat(), digest.getState()),
-                digest.getAnswer());
+                digest.getResponse());
     }
 
     private static PeerMessage accepted(Wire.ProposalAccepted accepted) throws MalformedFrame {

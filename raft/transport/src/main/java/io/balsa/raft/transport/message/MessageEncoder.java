@@ -51,11 +51,11 @@ public final class MessageEncoder {
                             .setProposal(proposal)
                             .setFirst(wire(first));
             case PeerMessage.ProposalRefused(var proposal, var reason) ->
-                    envelope.setProposalRefused(refused(proposal, reason));
+                    envelope.setProposalRejected(refused(proposal, reason));
             case PeerMessage.ChangeRequest request ->
                     envelope.setChangeRequest(ChangeEncoder.wire(request));
             case PeerMessage.ChangeAnswer answer ->
-                    envelope.setChangeAnswer(ChangeEncoder.wire(answer));
+                    envelope.setChangeResponse(ChangeEncoder.wire(answer));
             case SnapshotChunk chunk -> {
                 envelope.setSnapshotChunk(wire(chunk));
                 payloads.add(chunk.content());
@@ -73,7 +73,7 @@ public final class MessageEncoder {
                 .setEntries(digest.entries())
                 .setStateFormat(digest.state().format())
                 .setState(digest.state().value())
-                .setAnswer(digest.isAnswer());
+                .setResponse(digest.isAnswer());
     }
 
     private void add(Envelope.Builder envelope, Message message, List<Entry> entries) {
@@ -91,7 +91,7 @@ public final class MessageEncoder {
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat(var term, var commit, var stamp) ->
                     envelope.getHeartbeatBuilder().setTerm(term).setCommit(commit).setStamp(stamp);
-            case Message.HeartbeatResponse answer -> envelope.setHeartbeatAnswer(wire(answer));
+            case Message.HeartbeatResponse answer -> envelope.setHeartbeatResponse(wire(answer));
             case Message.CommitNotice(var term, var commit) ->
                     envelope.getCommitNoticeBuilder().setTerm(term).setCommit(commit);
             case Message.RequestReadIndex request -> envelope.setRequestReadIndex(wire(request));

@@ -19,7 +19,7 @@ public record PeerTls(NettyTls dialling, NettyTls listening) {
         return credentials == null
                 ? null
                 : new PeerTls(
-                        NettyTls.dialling(credentials, spoken),
-                        NettyTls.listening(credentials, ClientAuth.REQUIRE, spoken));
+                        NettyTls.forClient(credentials, spoken),
+                        NettyTls.forServer(credentials, ClientAuth.REQUIRE, spoken));
     }
 }

@@ -130,7 +130,7 @@ final class AddressBook {
         } catch (IllegalArgumentException e) {
             var known = configured.get(member);
             if (known == null) {
-                rateLimitedLog.about(
+                rateLimitedLog.warn(
                         "address " + member,
                         "member %s cannot be reached: %s; set its address in the group"
                                 .formatted(member, e.getMessage()));

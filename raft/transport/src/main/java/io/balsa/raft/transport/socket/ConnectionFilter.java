@@ -80,7 +80,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
 
     private void turnAway(Channel connection, String subject, String why) {
         counters.strangersTurnedAway.increment();
-        rateLimitedLog.about(
+        rateLimitedLog.warn(
                 subject,
                 "closed a connection to the peer port from "
                         + connection.remoteAddress()

@@ -91,6 +91,6 @@ final class InboundConnections implements InboundStreams {
     }
 
     void complain(InboundConnection stream, String what) {
-        rateLimitedLog.about("stream", stream + " " + what);
+        rateLimitedLog.warn("stream", stream + " " + what);
     }
 }

@@ -84,7 +84,7 @@ final class MemberRoutes {
     }
 
     private void onUnknown(MemberId member) {
-        rateLimitedLog.about(
+        rateLimitedLog.warn(
                 "unknown members",
                 "there are messages for member %s, whose address is not known".formatted(member));
         context.execute(() -> receivers.tellUnreachable(member));

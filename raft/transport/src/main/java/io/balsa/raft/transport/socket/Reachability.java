@@ -121,10 +121,10 @@ final class Reachability {
         var subject = "unreachable " + member;
         if (told == null) {
             log.warn("member {} at {} is unreachable: {}", member, addresses, reason);
-            rateLimitedLog.settle(subject);
+            rateLimitedLog.suppress(subject);
             told = reason;
         } else if (!reason.equals(told)
-                && rateLimitedLog.about(
+                && rateLimitedLog.warn(
                         subject,
                         "member %s at %s is still unreachable: %s"
                                 .formatted(member, addresses, reason))) {
@@ -136,7 +136,7 @@ final class Reachability {
 
     /// A message was dropped because the queue is full, for the first time since it was empty.
     void onOverflow() {
-        rateLimitedLog.about(
+        rateLimitedLog.warn(
                 "overflow " + member,
                 "member %s at %s takes in messages more slowly than they come, some were dropped"
                         .formatted(member, addresses));
@@ -147,7 +147,7 @@ final class Reachability {
     /// sender that repeats it at once would never stop.
     void onOversize(long bytes, int bytesMax) {
         var isNews =
-                rateLimitedLog.about(
+                rateLimitedLog.warn(
                         "oversize " + member,
                         ("a message of %d bytes to member %s was dropped, %d are the most: "
                                         + "raise frameBytesMax in all members")

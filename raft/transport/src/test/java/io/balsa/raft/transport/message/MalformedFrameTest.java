@@ -70,11 +70,11 @@ class MalformedFrameTest {
                 Envelope.newBuilder().setAppended(Wire.Appended.newBuilder().setMatched(-5)),
                 "matched is not negative");
         refuses(
-                Envelope.newBuilder().setProposalRefused(Wire.ProposalRefused.newBuilder()),
+                Envelope.newBuilder().setProposalRejected(Wire.ProposalRefused.newBuilder()),
                 "no reason known here");
         refuses(
                 Envelope.newBuilder()
-                        .setProposalRefused(
+                        .setProposalRejected(
                                 Wire.ProposalRefused.newBuilder()
                                         .setNotLeader(Wire.NotLeader.newBuilder().setLeader(-1))),
                 "a member id is positive");

@@ -21,7 +21,7 @@ class TcpTransportOverTlsContractTest extends TransportContract {
     TcpTransportOverTlsContractTest(@TempDir Path folder) throws IOException, TlsException {
         var authority = TestAuthority.named("members");
         var pair = authority.issue("member").write(folder, "member");
-        var own = new TlsFiles.Own(pair.certificate(), pair.key());
+        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
         var trusted = authority.write(folder.resolve("authority.pem"));
         credentials = Credentials.open("member", new TlsFiles(own, trusted));
         network = new TcpNetwork(TcpNetwork.timing(250, 8), credentials);

@@ -74,7 +74,7 @@ public final class GroupAdministration {
         } catch (RequestFailure wrong) {
             return failedFuture(wrong);
         }
-        var begun = node.membership().found(Membership.ofVoters(first));
+        var begun = node.membership().bootstrap(Membership.ofVoters(first));
         var settled =
                 first.size() == 1
                         ? begun.thenCompose(_ ->

@@ -312,7 +312,7 @@ public final class ReplicatedStore {
 
     /// Checks once whether a linearizable read can be served now.
     public CompletableFuture<Void> confirm(Duration timeout) {
-        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, DEFAULT.within(timeout))
+        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, DEFAULT.withTimeout(timeout))
                 .thenRun(catchUp::onCurrent);
     }
 

@@ -34,7 +34,7 @@ public final class LibraryLogging {
             }
             var name = String.valueOf(record.getLoggerName());
             var thrown = record.getThrown();
-            rateLimitedLog.about(
+            rateLimitedLog.warn(
                     name,
                     "%s: %s%s"
                             .formatted(

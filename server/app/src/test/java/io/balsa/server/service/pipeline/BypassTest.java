@@ -297,7 +297,8 @@ class BypassTest {
     private static int withCertificate(
             Server server, Path folder, String name, String path, String body) throws Exception {
         var own =
-                new TlsFiles.Own(folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
+                new TlsFiles.CertificateAndKey(
+                        folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
         try (var credentials =
                         Credentials.open("a test", new TlsFiles(own, folder.resolve("ca.pem")));
                 var client = HttpClient.newBuilder().sslContext(credentials.context()).build()) {
