@@ -211,7 +211,7 @@ start() {
   local id=$1
   shift
   "$balsa" serve --node-id "$id" --listen-addr "$(peer "$id")" \
-    --http-port "${client_ports[$id]}" --data-dir "$folder/member-$id" --end-with-stdin "$@" \
+    --http-port "${client_ports[$id]}" --data-dir "$folder/member-$id" --exit-on-stdin-eof "$@" \
     <"$folder/lifeline" >>"$folder/member-$id.log" 2>&1 9>&- &
   pids[id]=$!
   printf '   started member %s: clients at %s, members at %s, process %s\n' \

@@ -75,7 +75,7 @@ restore_three() {
     done
     "$balsa" snapshot restore "$folder/snapshot" --skip-revisions 0 --lease-grace 1h --data-dir "$folder/data-$id" --node-id "$id" \
       --listen-addr "$host:${peer_ports[$id]}" --set cluster.name=new --set "cluster.peers=$peers" 9>&-
-    "$balsa" serve --end-with-stdin --data-dir "$folder/data-$id" --node-id "$id" \
+    "$balsa" serve --exit-on-stdin-eof --data-dir "$folder/data-$id" --node-id "$id" \
       --listen-addr "$host:${peer_ports[$id]}" --http-port "${client_ports[$id]}" --set cluster.name=new \
       --set "cluster.peers=$peers" <"$folder/lifeline" >"$folder/member-$id.log" 2>&1 9>&- &
     pids[id]=$!

@@ -73,7 +73,7 @@ step 'Serve that with Balsa'
   --listen-addr "$host:0" --set cluster.name=again 9>&-
 take_port
 url=$host:$port
-"$balsa" serve --end-with-stdin --data-dir "$folder/again" --listen-addr "$host:0" --http-port "$port" \
+"$balsa" serve --exit-on-stdin-eof --data-dir "$folder/again" --listen-addr "$host:0" --http-port "$port" \
   --set cluster.name=again <"$folder/lifeline" >"$folder/again.log" 2>&1 9>&- &
 await 'Balsa serves' curl -sf -o "$folder/health" "http://$url/health"
 compare again-content 'Balsa has what etcd had'

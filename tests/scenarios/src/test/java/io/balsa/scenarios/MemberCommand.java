@@ -100,7 +100,7 @@ public final class MemberCommand {
         serve.addAll(
                 List.of(
                         "serve",
-                        "--end-with-stdin",
+                        "--exit-on-stdin-eof",
                         "--data-dir=" + folder.resolve("data"),
                         "--listen-addr=127.0.0.1:0",
                         "--set=http.listen_addr=127.0.0.1:0",

@@ -50,7 +50,7 @@ public final class MemberProcess implements AutoCloseable {
                         "serve",
                         "--config",
                         folder.resolve("balsa.toml").toString(),
-                        "--end-with-stdin"));
+                        "--exit-on-stdin-eof"));
         process =
                 new ProcessBuilder(command)
                         .directory(Files.createDirectories(workingFolder()).toFile())

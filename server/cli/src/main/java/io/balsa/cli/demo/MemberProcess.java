@@ -49,7 +49,7 @@ final class MemberProcess {
             member.data().toString(),
             "--http-port",
             Integer.toString(member.client().port()),
-            "--end-with-stdin"
+            "--exit-on-stdin-eof"
         };
     }
 

@@ -33,7 +33,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Mixin private ConfigOptions options = new ConfigOptions();
 
     @Option(
-            names = "--end-with-stdin",
+            names = "--exit-on-stdin-eof",
             description =
                     "Exit when standard input ends, and so with the process that started this "
                             + "one.")

@@ -28,7 +28,7 @@ final class ServeProcess implements AutoCloseable {
     }
 
     static ServeProcess start(String... options) throws IOException {
-        var arguments = new ArrayList<>(List.of("serve", "--end-with-stdin"));
+        var arguments = new ArrayList<>(List.of("serve", "--exit-on-stdin-eof"));
         arguments.addAll(List.of(options));
         return of(arguments.toArray(String[]::new));
     }
