@@ -175,6 +175,6 @@ public final class GrpcFailures {
     private static boolean wasNeverSent(@Nullable Throwable cause) {
         return cause instanceof ConnectException
                 || cause instanceof UnknownHostException
-                || (cause != null && TlsFailures.isBeforeTheFirstWord(cause));
+                || (cause != null && TlsFailures.isHandshakeFailure(cause));
     }
 }

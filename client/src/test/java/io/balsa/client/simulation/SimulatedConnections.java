@@ -82,7 +82,7 @@ final class SimulatedConnections {
     boolean hasLeader(Member<KvResult> member) {
         var state = member.node().state();
         return state.leader() != null
-                && state.leaderHeardNanosAgo() <= 3 * world.electionMaxNanos();
+                && state.leaderContactAgeNanos() <= 3 * world.electionMaxNanos();
     }
 
     /// For the options of a client.

@@ -175,7 +175,7 @@ public final class BalsaMember {
     }
 
     boolean countsOnAll() {
-        return server != null && isLeading() && server.state().countsOnAllVoters();
+        return server != null && isLeading() && server.state().allVotersProven();
     }
 
     boolean knowsALeader() {

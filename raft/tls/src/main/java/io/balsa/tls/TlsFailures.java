@@ -38,7 +38,7 @@ public final class TlsFailures {
     }
 
     /// Did a handshake fail? Then the other side has received none of the data.
-    public static boolean isBeforeTheFirstWord(Throwable failure) {
+    public static boolean isHandshakeFailure(Throwable failure) {
         var depth = 0;
         for (var cause = failure;
                 cause != null && depth < DEPTH_MAX;

@@ -202,7 +202,7 @@ public final class Server implements AutoCloseable {
         }
         try {
             node.membership()
-                    .handOverLeadership()
+                    .transferLeadershipIfLeader()
                     .get(leadershipTransfer.patienceNanos(), NANOSECONDS);
         } catch (ExecutionException failure) {
             LOG.info(

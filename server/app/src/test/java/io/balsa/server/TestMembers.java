@@ -94,7 +94,7 @@ public final class TestMembers implements AfterEachCallback {
             servers.addFirst(start(each));
         }
         servers.forEach(TestMembers::awaitLeader);
-        await(() -> servers.stream().anyMatch(server -> server.state().countsOnAllVoters()));
+        await(() -> servers.stream().anyMatch(server -> server.state().allVotersProven()));
         return servers;
     }
 

@@ -54,7 +54,7 @@ public class TestGroup implements AfterEachCallback {
         for (var server : servers) {
             await(() -> server.state().leader() != null);
         }
-        await(() -> servers.stream().anyMatch(server -> server.state().countsOnAllVoters()));
+        await(() -> servers.stream().anyMatch(server -> server.state().allVotersProven()));
         return servers;
     }
 

@@ -46,7 +46,7 @@ final class CarelessMember {
                 RaftMember.of(commands)
                         .id(Long.parseLong(arguments[0]))
                         .initialMembers(arguments[1])
-                        .dataIn(Path.of(arguments[2]))
+                        .dataDirectory(Path.of(arguments[2]))
                         .timing(timing(Long.parseLong(arguments[3])))
                         .start();
         var program = new CarelessMember(member.node(), commands);

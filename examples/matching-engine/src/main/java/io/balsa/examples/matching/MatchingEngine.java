@@ -62,7 +62,7 @@ public final class MatchingEngine implements AutoCloseable {
                         .cluster("matching-engine")
                         .initialMembers(settings.initialMembers())
                         .listen(settings.raft().toString())
-                        .dataIn(settings.data())
+                        .dataDirectory(settings.data())
                         .snapshotOptions(
                                 SnapshotOptions.of(
                                         SnapshotPolicy.everyEntries(settings.snapshotEntries())));

@@ -133,7 +133,7 @@ final class Cluster implements AutoCloseable {
                 "a leader that counts on all",
                 () ->
                         members.values().stream()
-                                .anyMatch(member -> member.node().state().countsOnAllVoters()));
+                                .anyMatch(member -> member.node().state().allVotersProven()));
     }
 
     /// The state of a member, including everything that was answered before.

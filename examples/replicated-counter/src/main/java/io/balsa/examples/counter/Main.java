@@ -23,9 +23,9 @@ public final class Main {
                 RaftMember.of(counter)
                         .id(Long.parseLong(arguments[0]))
                         .initialMembers(arguments[1])
-                        .dataIn(Path.of(arguments[2]))
+                        .dataDirectory(Path.of(arguments[2]))
                         .start();
-        member.closeWithProcess();
+        member.closeOnShutdown();
         try (member;
                 var input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             for (var line = input.readLine(); line != null; line = input.readLine()) {

@@ -67,7 +67,7 @@ final class Operations {
     /// Whether this member has heard from a leader within the last second.
     static boolean isFresh(RaftNode<?> node, Counter counter) {
         var read = node.readLocal(counter::value).join();
-        var isFresh = read.leaderHeardNanosAgo() < SECONDS.toNanos(1);
+        var isFresh = read.leaderContactAgeNanos() < SECONDS.toNanos(1);
         return isFresh;
     }
 

@@ -44,7 +44,7 @@ class OperationsTest {
                             .listen(address(id))
                             .contacts(addresses)
                             .snapshotOptions(Operations.gentleSnapshots())
-                            .dataIn(folder.resolve("data-" + id))
+                            .dataDirectory(folder.resolve("data-" + id))
                             .checked()
                             .start());
         }

@@ -15,7 +15,7 @@ import java.time.Duration;
 ///             RaftMember.of(new Counter())
 ///                     .id(1)
 ///                     .initialMembers("1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003")
-///                     .dataIn(Path.of("data/1"))
+///                     .dataDirectory(Path.of("data/1"))
 ///                     .start();
 ///     member.node().propose(command).join();
 ///
@@ -61,7 +61,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /// Closes the member when the process ends, also after a SIGTERM. If it leads, it hands over
     /// leadership first, for which it waits 5 s at most.
-    public void closeWithProcess() {
+    public void closeOnShutdown() {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(

@@ -42,8 +42,8 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Configures a member, then starts it. Required are [#id], [#dataIn] or a [#log], and an address:
-/// [#founders], [#listen] or a [#transport]. Everything else has a default.
+/// Configures a member, then starts it. Required are [#id], [#dataDirectory] or a [#log], and an
+/// address: [#founders], [#listen] or a [#transport]. Everything else has a default.
 ///
 /// @param <R> what applying a command results in
 public final class RaftMemberBuilder<R> {
@@ -136,7 +136,7 @@ public final class RaftMemberBuilder<R> {
     /// The data directory for the log, the ballot and the snapshots. Created if necessary. Refused
     /// if it belongs to another member or group. Damaged files are set aside if there are other
     /// members, which send the data again.
-    public RaftMemberBuilder<R> dataIn(Path folder) {
+    public RaftMemberBuilder<R> dataDirectory(Path folder) {
         this.folder = folder;
         return this;
     }
@@ -286,7 +286,7 @@ public final class RaftMemberBuilder<R> {
             return new Stores(
                     parts.add(log), snapshots == null ? null : parts.add(snapshots), null);
         }
-        var path = require(folder, "a folder (dataIn) or a log");
+        var path = require(folder, "a folder (dataDirectory) or a log");
         var directory = parts.add(DataDirectory.open(path, cluster.id(), self, group.value()));
         var claim = parts.add(directory.claim());
         if (snapshots != null) {

@@ -66,7 +66,7 @@ class LeaseReadsOverSocketsTest {
         machines.put(id, machine);
         return RaftMember.of(machine)
                 .id(id)
-                .dataIn(folder.resolve("m" + id))
+                .dataDirectory(folder.resolve("m" + id))
                 .options(LEASED)
                 .checked();
     }
@@ -103,7 +103,7 @@ class LeaseReadsOverSocketsTest {
                 () -> {
                     members.values().stream()
                             .map(RaftMember::node)
-                            .filter(node -> node.state().countsOnAllVoters())
+                            .filter(node -> node.state().allVotersProven())
                             .forEach(found::add);
                     return !found.isEmpty();
                 });

@@ -58,7 +58,7 @@ class MovedMemberTest {
         return RaftMember.of(machine)
                 .id(id.value())
                 .initialMembers(founders)
-                .dataIn(folder.resolve("m" + id))
+                .dataDirectory(folder.resolve("m" + id))
                 .checked();
     }
 
@@ -95,7 +95,7 @@ class MovedMemberTest {
                 "a leader that counts on all",
                 () ->
                         members.values().stream()
-                                .anyMatch(member -> member.node().state().countsOnAllVoters()));
+                                .anyMatch(member -> member.node().state().allVotersProven()));
     }
 
     private RaftNode<Integer> node(MemberId id) {

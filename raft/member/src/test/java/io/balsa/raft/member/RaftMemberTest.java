@@ -110,7 +110,7 @@ class RaftMemberTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("in use");
         for (var i = 0; i < 2; i++) {
-            assertThatThrownBy(samePort.dataIn(folder.resolve("other"))::start)
+            assertThatThrownBy(samePort.dataDirectory(folder.resolve("other"))::start)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("cannot listen");
         }
@@ -119,7 +119,7 @@ class RaftMemberTest {
     @Test
     void aStartThatFailsClaimsNoFolder() throws Exception {
         var founders = FreePorts.members(1);
-        var stranger = builder(9, founders).dataIn(folder.resolve("m1"));
+        var stranger = builder(9, founders).dataDirectory(folder.resolve("m1"));
 
         assertThatThrownBy(stranger::start).hasMessageContaining("an address");
         start(1, founders);
@@ -191,7 +191,7 @@ class RaftMemberTest {
                 RaftMember.of(greedy)
                         .id(1)
                         .initialMembers(FreePorts.members(1))
-                        .dataIn(folder.resolve("1"))
+                        .dataDirectory(folder.resolve("1"))
                         .checked()
                         .start()) {
             member.node().await().leader(Duration.ofSeconds(60)).join();
@@ -241,7 +241,7 @@ class RaftMemberTest {
     private RaftMemberBuilder<Integer> newMember(int id) {
         var machine = new CommandSet();
         machines.put(id, machine);
-        return RaftMember.of(machine).id(id).dataIn(folder.resolve("m" + id)).checked();
+        return RaftMember.of(machine).id(id).dataDirectory(folder.resolve("m" + id)).checked();
     }
 
     /// A member that knows nothing of the group cannot take part in an election.
@@ -253,7 +253,7 @@ class RaftMemberTest {
                 "a leader that counts on all",
                 () ->
                         members.values().stream()
-                                .anyMatch(member -> member.node().state().countsOnAllVoters()));
+                                .anyMatch(member -> member.node().state().allVotersProven()));
     }
 
     private void stop(int id) {

@@ -98,7 +98,7 @@ class SharedTransportTest {
                 .id(1)
                 .group(group)
                 .initialMembers(founders)
-                .dataIn(folder)
+                .dataDirectory(folder)
                 .transport(transports.getFirst());
     }
 
@@ -111,7 +111,7 @@ class SharedTransportTest {
         members.add(one);
         var leader = requireNonNull(one.node().await().leader(LONG).join().leader());
         var node = leader.equals(MemberId.of(1)) ? one.node() : other.node();
-        node.await().until("both count", RaftState::countsOnAllVoters, LONG).join();
+        node.await().until("both count", RaftState::allVotersProven, LONG).join();
         return one.node();
     }
 

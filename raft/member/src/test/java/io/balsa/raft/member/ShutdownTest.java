@@ -38,13 +38,13 @@ class ShutdownTest {
                     RaftMember.of(new CommandSet())
                             .id(id)
                             .initialMembers(founders)
-                            .dataIn(folder.resolve("m" + id))
+                            .dataDirectory(folder.resolve("m" + id))
                             .checked()
                             .start());
         }
         Polling.until(
                 "a leader that counts on all",
-                () -> members.stream().anyMatch(member -> state(member).countsOnAllVoters()));
+                () -> members.stream().anyMatch(member -> state(member).allVotersProven()));
         assertThat(transportThreads()).isGreaterThanOrEqualTo(3);
     }
 

@@ -90,7 +90,7 @@ final class StateMeters {
     }
 
     private static double sinceHeard(RaftState state) {
-        var nanos = state.leaderHeardNanosAgo();
+        var nanos = state.leaderContactAgeNanos();
         return nanos == Long.MAX_VALUE ? Double.NaN : nanos;
     }
 }

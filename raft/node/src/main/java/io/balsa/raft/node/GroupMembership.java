@@ -32,9 +32,9 @@ import java.util.function.LongFunction;
 /// comes from the leader, it fails with [RaftException.OutcomeUnknown]: look at the membership,
 /// then ask again.
 ///
-/// [#handOverLeadership] is for the leader alone. Other members refuse with
-/// [RaftException.ChangeRefused], which names the leader and its address if known. [#bootstrap] and
-/// [#vouchForThisMember] concern the member on which they are called, and need no leader.
+/// [#transferLeadershipIfLeader] is for the leader alone. Other members refuse with
+/// [RaftException.ChangeRejected], which names the leader and its address if known. [#bootstrap]
+/// and [#vouchForThisMember] concern the member on which they are called, and need no leader.
 public final class GroupMembership {
     /// Ends when the disk answers or the member stops.
     private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
@@ -52,7 +52,7 @@ public final class GroupMembership {
     ///
     /// Completes when the membership is on this member's disk. From then on it campaigns, and a
     /// crash does not make it forget the group. To wait for a leader, use [Await#leader]. Fails
-    /// with [RaftException.ChangeRefused] if this member already belongs to a group, or is not a
+    /// with [RaftException.ChangeRejected] if this member already belongs to a group, or is not a
     /// voter of `first`.
     public CompletableFuture<RaftState> bootstrap(Membership first) {
         MembershipFormat.checkAddresses(first.addresses());
@@ -77,9 +77,9 @@ public final class GroupMembership {
     /// consensus (§6). The future completes with the final membership and its entry, when that is
     /// committed.
     ///
-    /// Fails with [RaftException.ChangeRefused] and a reason if the change is unsafe or impossible.
-    /// If the reason is [io.balsa.raft.core.ChangeRejection.LeadershipLost], the next leader may
-    /// still complete the change: look at the state, then ask again.
+    /// Fails with [RaftException.ChangeRejected] and a reason if the change is unsafe or
+    /// impossible. If the reason is [io.balsa.raft.core.ChangeRejection.LeadershipLost], the next
+    /// leader may still complete the change: look at the state, then ask again.
     ///
     /// @param expected the entry of the membership that you looked at; if the membership has
     ///   changed since, the change is refused (compare-and-set)
@@ -91,7 +91,7 @@ public final class GroupMembership {
     private CompletableFuture<MembershipEntry> request(
             MembershipChange change, @Nullable EntryId expected) {
         MembershipFormat.checkAddresses(change.addresses());
-        return request(new GroupChange.OfMembers(change, expected), true);
+        return request(new GroupChange.ChangeMembership(change, expected), true);
     }
 
     private CompletableFuture<MembershipEntry> request(GroupChange what, boolean isForwarded) {
@@ -140,7 +140,7 @@ public final class GroupMembership {
 
     /// Waits until `member` is at most `lagEntriesMax` entries behind the end of the leader's log.
     ///
-    /// Fails with [RaftException.ChangeRefused] as soon as waiting makes no sense: if the leader
+    /// Fails with [RaftException.ChangeRejected] as soon as waiting makes no sense: if the leader
     /// stops leading ([io.balsa.raft.core.ChangeRejection.LeadershipLost]), or if the group does
     /// not have that member. Fails with [RaftException.TimedOut] if it takes too long.
     ///
@@ -172,7 +172,7 @@ public final class GroupMembership {
     }
 
     /// Transfers leadership to the voter `to` (Raft thesis §3.10). Completes when the leader has
-    /// stopped leading. Fails with [RaftException.ChangeRefused] if it continues to lead.
+    /// stopped leading. Fails with [RaftException.ChangeRejected] if it continues to lead.
     public CompletableFuture<Void> transferLeadership(MemberId to) {
         return transfer(to, true);
     }
@@ -184,12 +184,12 @@ public final class GroupMembership {
 
     /// Transfers leadership like [#transferLeadership()], but only if this member leads: for a
     /// member that is about to end.
-    public CompletableFuture<Void> handOverLeadership() {
+    public CompletableFuture<Void> transferLeadershipIfLeader() {
         return transfer(null, false);
     }
 
     private CompletableFuture<Void> transfer(@Nullable MemberId to, boolean isForwarded) {
-        return done(request(new GroupChange.OfLeader(to), isForwarded));
+        return done(request(new GroupChange.TransferLeadership(to), isForwarded));
     }
 
     /// Fails with the same exception, without another one around it.
@@ -212,7 +212,7 @@ public final class GroupMembership {
     /// only this member had is lost. Completes when the leader has recorded it; the next leader
     /// will not know it.
     ///
-    /// Fails with [RaftException.ChangeRefused] if nobody leads, or the group has no such member.
+    /// Fails with [RaftException.ChangeRejected] if nobody leads, or the group has no such member.
     ///
     /// @param isAllowed false withdraws the permission
     public CompletableFuture<Void> allowNextRevert(MemberId member, boolean isAllowed) {

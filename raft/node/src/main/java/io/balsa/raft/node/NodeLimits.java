@@ -14,8 +14,8 @@ import java.time.Duration;
 ///   dropped, and sent again later
 /// @param inboxMessageBytesMax the most bytes of entries and commands in them
 /// @param readsMax the most reads without an answer
-/// @param recentBytesMax the most bytes of recent entries in memory, so that members that keep up
-///   cause no reads from disk; entries that all members have are not kept
+/// @param entryCacheBytesMax the most bytes of recent entries in memory, so that members that keep
+///   up cause no reads from disk; entries that all members have are not kept
 /// @param unappliedBytesMax the most bytes of entries that are committed and not applied; beyond
 ///   that, proposals are refused until the state machine has caught up
 /// @param requestNanosMax how long to wait for an answer, in nanoseconds, unless the caller says
@@ -27,7 +27,7 @@ public record NodeLimits(
         int inboxMessagesMax,
         long inboxMessageBytesMax,
         int readsMax,
-        long recentBytesMax,
+        long entryCacheBytesMax,
         long unappliedBytesMax,
         long requestNanosMax) {
 
@@ -54,7 +54,7 @@ public record NodeLimits(
                 || inboxMessagesMax <= 0
                 || inboxMessageBytesMax <= 0
                 || readsMax <= 0
-                || recentBytesMax <= 0
+                || entryCacheBytesMax <= 0
                 || unappliedBytesMax <= 0
                 || requestNanosMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
@@ -70,13 +70,13 @@ public record NodeLimits(
                 inboxMessagesMax,
                 inboxMessageBytesMax,
                 readsMax,
-                recentBytesMax,
+                entryCacheBytesMax,
                 unappliedBytesMax,
                 requestNanosMax);
     }
 
     /// A copy with another default for how long to wait for an answer.
-    public NodeLimits withRequestsWithin(Duration patience) {
+    public NodeLimits withRequestTimeout(Duration patience) {
         return new NodeLimits(
                 commandBytesMax,
                 inboxRequestsMax,
@@ -84,7 +84,7 @@ public record NodeLimits(
                 inboxMessagesMax,
                 inboxMessageBytesMax,
                 readsMax,
-                recentBytesMax,
+                entryCacheBytesMax,
                 unappliedBytesMax,
                 Nanos.of(patience));
     }

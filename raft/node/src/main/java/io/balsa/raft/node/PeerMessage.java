@@ -36,9 +36,9 @@ public sealed interface PeerMessage {
                     NodeLimits.ENTRY_BYTES * proposal.count() + proposal.commandBytes();
             case SnapshotChunk chunk -> chunk.contentBytes();
             case ProposalAccepted _,
-                    ProposalRefused _,
+                    ProposalRejected _,
                     ChangeRequest _,
-                    ChangeAnswer _,
+                    ChangeResponse _,
                     SnapshotAck _,
                     AppliedDigest _ ->
                     0;
@@ -109,16 +109,16 @@ public sealed interface PeerMessage {
     record ProposalAccepted(long proposal, EntryId first) implements PeerMessage {}
 
     /// "The commands of your proposal are not in my log and never will be."
-    record ProposalRefused(long proposal, Rejection reason) implements PeerMessage {}
+    record ProposalRejected(long proposal, Rejection reason) implements PeerMessage {}
 
     /// A change of the members or of the leader, which only the leader can make.
     sealed interface GroupChange {
         /// Change the membership, if `expected` is the entry of the present one.
-        record OfMembers(MembershipChange change, @Nullable EntryId expected)
+        record ChangeMembership(MembershipChange change, @Nullable EntryId expected)
                 implements GroupChange {}
 
         /// Transfer leadership; null for any member that is up to date.
-        record OfLeader(@Nullable MemberId to) implements GroupChange {}
+        record TransferLeadership(@Nullable MemberId to) implements GroupChange {}
 
         /// Change nothing, and answer when `member` is at most `lagEntriesMax` entries behind. Only
         /// the leader knows this.
@@ -136,7 +136,7 @@ public sealed interface PeerMessage {
     record ChangeRequest(long change, long term, GroupChange what) implements PeerMessage {}
 
     /// The answer to a [ChangeRequest].
-    record ChangeAnswer(long change, ChangeOutcome outcome) implements PeerMessage {}
+    record ChangeResponse(long change, ChangeOutcome outcome) implements PeerMessage {}
 
     /// What has become of a change.
     sealed interface ChangeOutcome {

@@ -61,10 +61,10 @@ public abstract sealed class RaftException extends Exception {
 
     /// The command was for the leader of another term, and was not accepted. Look at the state
     /// before you try again.
-    public static final class OtherTerm extends RaftException {
+    public static final class TermMismatch extends RaftException {
         private static final long serialVersionUID = 1;
 
-        public OtherTerm(String message) {
+        public TermMismatch(String message) {
             super(message, false);
         }
     }
@@ -98,12 +98,12 @@ public abstract sealed class RaftException extends Exception {
     }
 
     /// The membership or the leader has not changed. The message says why, and what to do.
-    public static final class ChangeRefused extends RaftException {
+    public static final class ChangeRejected extends RaftException {
         private static final long serialVersionUID = 1;
 
         private final transient @Nullable ChangeRejection reason;
 
-        public ChangeRefused(ChangeRejection reason, String message) {
+        public ChangeRejected(ChangeRejection reason, String message) {
             super(message, reason instanceof ChangeRejection.LeadershipLost);
             this.reason = reason;
         }

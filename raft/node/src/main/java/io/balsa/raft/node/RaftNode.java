@@ -218,7 +218,7 @@ public final class RaftNode<R> implements AutoCloseable {
                         patience);
         var _ =
                 membership
-                        .handOverLeadership()
+                        .transferLeadershipIfLeader()
                         .whenComplete((_, refusal) -> {
                             if (refusal != null && !isUnderWay(refusal)) {
                                 handedOver.completeExceptionally(refusal);
@@ -229,7 +229,7 @@ public final class RaftNode<R> implements AutoCloseable {
     }
 
     private static boolean isUnderWay(Throwable refusal) {
-        return refusal instanceof RaftException.ChangeRefused refused
+        return refusal instanceof RaftException.ChangeRejected refused
                 && refused.reason() instanceof ChangeRejection.Transferring;
     }
 
@@ -245,9 +245,9 @@ public final class RaftNode<R> implements AutoCloseable {
     /// @param appliedIndex the last entry that was applied to the state
     /// @param commitIndex the commit index that this member knows; the answer is behind by at least
     ///   the difference
-    /// @param leaderHeardNanosAgo the time in nanoseconds since this member heard from a leader, or
-    ///   led with a quorum; it may not know what was committed since then. [Long#MAX_VALUE] for
+    /// @param leaderContactAgeNanos the time in nanoseconds since this member heard from a leader,
+    ///   or led with a quorum; it may not know what was committed since then. [Long#MAX_VALUE] for
     ///   never
     public record LocalRead<T>(
-            T result, long appliedIndex, long commitIndex, long leaderHeardNanosAgo) {}
+            T result, long appliedIndex, long commitIndex, long leaderContactAgeNanos) {}
 }

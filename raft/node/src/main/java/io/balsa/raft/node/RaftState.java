@@ -30,7 +30,7 @@ import java.util.SortedMap;
 ///   entry, on which a change can be made conditional
 /// @param committed the latest membership that is certain to stay
 /// @param followers on a leader, its knowledge of each follower; empty on other members
-/// @param leaderHeardNanosAgo the time in nanoseconds since it heard from a leader, or led with a
+/// @param leaderContactAgeNanos the time in nanoseconds since it heard from a leader, or led with a
 ///   quorum; [Long#MAX_VALUE] for never
 public record RaftState(
         MemberId member,
@@ -44,7 +44,7 @@ public record RaftState(
         MembershipEntry effective,
         MembershipEntry committed,
         SortedMap<MemberId, FollowerStatus> followers,
-        long leaderHeardNanosAgo) {
+        long leaderContactAgeNanos) {
 
     public RaftState {
         followers = unmodifiableSortedMap(followers);
@@ -72,7 +72,7 @@ public record RaftState(
 
     /// Do all voters count towards majorities? Only the leader knows this. Until then, a new group
     /// needs all of its voters (docs/internals/divergence.md).
-    public boolean countsOnAllVoters() {
+    public boolean allVotersProven() {
         return role instanceof Role.Leader
                 && commitIndex() >= effective.id().index()
                 && membership().voters().stream().allMatch(this::countsOn);
@@ -84,7 +84,7 @@ public record RaftState(
     }
 
     /// The same state later, after only time has passed and entries were applied.
-    public RaftState at(long appliedIndex, long leaderHeardNanosAgo) {
+    public RaftState at(long appliedIndex, long leaderContactAgeNanos) {
         return new RaftState(
                 member,
                 membershipStatus,
@@ -97,12 +97,12 @@ public record RaftState(
                 effective,
                 committed,
                 followers,
-                leaderHeardNanosAgo);
+                leaderContactAgeNanos);
     }
 
     /// Is it the same as `other`, apart from times?
     public boolean isLike(RaftState other) {
-        return equals(other.at(appliedIndex(), leaderHeardNanosAgo))
+        return equals(other.at(appliedIndex(), leaderContactAgeNanos))
                 && appliedIndex() == other.appliedIndex();
     }
 
@@ -141,11 +141,11 @@ public record RaftState(
     /// What a leader knows about one follower. At most one heartbeat old.
     ///
     /// @param progress its log, and what is in flight to it
-    /// @param heardNanosAgo the time since its last answer, in nanoseconds, when this was recorded;
-    ///   [Long#MAX_VALUE] for never
+    /// @param contactAgeNanos the time since its last answer, in nanoseconds, when this was
+    ///   recorded; [Long#MAX_VALUE] for never
     /// @param snapshot the progress of a snapshot that is being sent to it; null if there is none
     public record FollowerStatus(
-            FollowerProgress progress, long heardNanosAgo, @Nullable SnapshotTransfer snapshot) {
+            FollowerProgress progress, long contactAgeNanos, @Nullable SnapshotTransfer snapshot) {
         /// The last entry of the leader's log that it is known to have.
         public long matchedIndex() {
             return progress.matchedIndex();

@@ -29,7 +29,8 @@ public record RequestOptions(
     }
 
     /// Only the leader of `term` may accept the commands. Use this if a command depends on
-    /// something that this leader told you. Otherwise it is refused with [RaftException.OtherTerm].
+    /// something that this leader told you. Otherwise it is refused with
+    /// [RaftException.TermMismatch].
     public RequestOptions inTerm(long term) {
         return new RequestOptions(term, patienceNanos, isUncopied, reader);
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// When a member takes a snapshot by itself: as soon as one of these is reached since the last
 /// snapshot, if anything was applied. [Trigger#snapshot] takes one at any time. A large state
-/// without a delta [waits longer][#isWorthWhole].
+/// without a delta [waits longer][#isFullSnapshotDue].
 ///
 /// Entries that were applied before a restart count. The time starts again.
 ///
@@ -13,7 +13,7 @@ import java.time.Duration;
 /// @param periodNanos the time, in nanoseconds; [Long#MAX_VALUE] for never
 public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
     /// Takes snapshots only on request.
-    public static final SnapshotPolicy BY_HAND =
+    public static final SnapshotPolicy MANUAL =
             new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     /// Replaying this much after a restart takes about a second.
@@ -54,7 +54,7 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
     /// One of more than 256 MiB waits until the log is a quarter as large (Raft thesis §5.1.2), but
     /// at most ten times as long as others. Otherwise a large state would be written without a
     /// break.
-    public boolean isWorthWhole(long entries, long bytes, long wholeBytes) {
+    public boolean isFullSnapshotDue(long entries, long bytes, long wholeBytes) {
         return wholeBytes <= LARGE_BYTES
                 || bytes >= wholeBytes / EXPANSION_FACTOR
                 || isReached(entries / DELAY_FACTOR_MAX, bytes / DELAY_FACTOR_MAX);

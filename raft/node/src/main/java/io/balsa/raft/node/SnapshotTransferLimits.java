@@ -12,15 +12,15 @@ import java.time.Duration;
 /// disk. Until then, the leader keeps that snapshot and the log after it.
 ///
 /// The transfer starts again with the newest snapshot in three cases: after `triesMax *
-/// chunkNanosMax` without an answer, when the log after its snapshot was purged on request
+/// chunkTimeoutNanos` without an answer, when the log after its snapshot was purged on request
 /// ([Trigger#purge]), and when a new term begins. Data that has arrived is kept if the newest
 /// snapshot has the same [io.balsa.raft.log.snapshot.SnapshotId].
 ///
 /// @param chunkBytes the content of one message
 /// @param windowBytes the most bytes in flight to one member without an answer
 /// @param bytesPerSecondMax the most bytes per second to all members together
-/// @param chunkNanosMax how long to wait for an answer before asking the receiver for its position;
-///   not a limit for the whole transfer
+/// @param chunkTimeoutNanos how long to wait for an answer before asking the receiver for its
+///   position; not a limit for the whole transfer
 /// @param triesMax after this many questions in a row without an answer, the transfer is given up
 /// @param transfersMax how many members get a snapshot at the same time; those that do not answer
 ///   are not counted
@@ -28,7 +28,7 @@ public record SnapshotTransferLimits(
         int chunkBytes,
         int windowBytes,
         long bytesPerSecondMax,
-        long chunkNanosMax,
+        long chunkTimeoutNanos,
         int triesMax,
         int transfersMax) {
     public static final SnapshotTransferLimits DEFAULT =
@@ -38,7 +38,7 @@ public record SnapshotTransferLimits(
         if (chunkBytes <= 0
                 || windowBytes < chunkBytes
                 || bytesPerSecondMax <= 0
-                || chunkNanosMax <= 0
+                || chunkTimeoutNanos <= 0
                 || triesMax <= 0
                 || transfersMax <= 0) {
             throw new IllegalArgumentException(
@@ -49,23 +49,23 @@ public record SnapshotTransferLimits(
     /// A copy with another size of a message.
     public SnapshotTransferLimits withChunkBytes(int bytes) {
         return new SnapshotTransferLimits(
-                bytes, windowBytes, bytesPerSecondMax, chunkNanosMax, triesMax, transfersMax);
+                bytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, transfersMax);
     }
 
     /// A copy with another limit for bytes in flight.
     public SnapshotTransferLimits withWindowBytes(int bytes) {
         return new SnapshotTransferLimits(
-                chunkBytes, bytes, bytesPerSecondMax, chunkNanosMax, triesMax, transfersMax);
+                chunkBytes, bytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, transfersMax);
     }
 
     /// A copy with another limit for bytes per second.
     public SnapshotTransferLimits withBytesPerSecondMax(long bytes) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytes, chunkNanosMax, triesMax, transfersMax);
+                chunkBytes, windowBytes, bytes, chunkTimeoutNanos, triesMax, transfersMax);
     }
 
     /// A copy with another time to wait for an answer.
-    public SnapshotTransferLimits withChunkTime(Duration patience) {
+    public SnapshotTransferLimits withChunkTimeout(Duration patience) {
         return new SnapshotTransferLimits(
                 chunkBytes,
                 windowBytes,
@@ -76,14 +76,14 @@ public record SnapshotTransferLimits(
     }
 
     /// A copy with another number of unanswered questions before the transfer is given up.
-    public SnapshotTransferLimits withTriesMax(int tries) {
+    public SnapshotTransferLimits withAttemptsMax(int tries) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytesPerSecondMax, chunkNanosMax, tries, transfersMax);
+                chunkBytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, tries, transfersMax);
     }
 
     /// A copy with another number of members served at the same time.
     public SnapshotTransferLimits withTransfersMax(int members) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytesPerSecondMax, chunkNanosMax, triesMax, members);
+                chunkBytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, members);
     }
 }

@@ -58,7 +58,7 @@ class BlockingCallbacksTest {
     /// It waits for its own thread, and only the time that is up sets it free.
     @Test
     void whoeverWaitsForTheMemberOnItsOwnThreadHoldsItUpNoLongerThanAnAnswerMayTake() {
-        var limits = NodeLimits.DEFAULT.withRequestsWithin(Duration.ofSeconds(1));
+        var limits = NodeLimits.DEFAULT.withRequestTimeout(Duration.ofSeconds(1));
         try (var group = LocalGroup.of(1, limits)) {
             var node = group.leader();
             var patient = RequestOptions.DEFAULT.withTimeout(LocalGroup.LONG);

@@ -40,7 +40,7 @@ class CatchUpWaitTest {
 
     private static ChangeRejection reason(CompletableFuture<?> refused) {
         assertThat(refused).isCompletedExceptionally();
-        return ((RaftException.ChangeRefused) refused.exceptionNow()).reason();
+        return ((RaftException.ChangeRejected) refused.exceptionNow()).reason();
     }
 
     @Test

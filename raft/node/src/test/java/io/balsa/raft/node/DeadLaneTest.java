@@ -64,7 +64,7 @@ class DeadLaneTest {
         var failFast = new FailFastRuntime(runtime, failures::add);
 
         failFast.lane("slow", failing).wake();
-        failFast.quickLane("quick", failing).wake();
+        failFast.nonBlockingLane("quick", failing).wake();
         runtime.run();
 
         assertThat(failures).containsExactly(noMemory, noMemory);

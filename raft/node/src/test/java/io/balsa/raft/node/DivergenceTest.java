@@ -96,7 +96,7 @@ class DivergenceTest {
                             RaftSetup.of(member, TIMING, bootstrap, world, machine).checked()));
         }
         node(1).await()
-                .until("a group that counts", RaftState::countsOnAllVoters, LocalGroup.LONG)
+                .until("a group that counts", RaftState::allVotersProven, LocalGroup.LONG)
                 .join();
     }
 

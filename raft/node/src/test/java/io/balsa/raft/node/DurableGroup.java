@@ -48,7 +48,7 @@ final class DurableGroup implements AutoCloseable {
     private final InProcessTransport network = new InProcessTransport();
     private final SortedMap<MemberId, RaftNode<Integer>> nodes = new TreeMap<>();
     private final SortedMap<MemberId, Words> machines = new TreeMap<>();
-    private SnapshotOptions snapshots = SnapshotOptions.of(SnapshotPolicy.BY_HAND);
+    private SnapshotOptions snapshots = SnapshotOptions.of(SnapshotPolicy.MANUAL);
 
     /// A group of `size` voters with their disks in `folder`. No member runs yet.
     DurableGroup(Path folder, int size) {
@@ -96,7 +96,7 @@ final class DurableGroup implements AutoCloseable {
     /// Waits until any one of three members can stop without harm. The first one leads.
     void awaitBegun() {
         node(1).await()
-                .until("a group that counts", RaftState::countsOnAllVoters, LocalGroup.LONG)
+                .until("a group that counts", RaftState::allVotersProven, LocalGroup.LONG)
                 .join();
     }
 

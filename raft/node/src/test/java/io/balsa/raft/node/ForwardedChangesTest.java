@@ -53,7 +53,7 @@ class ForwardedChangesTest {
 
         assertThat(promoted.exceptionNow())
                 .isInstanceOfSatisfying(
-                        RaftException.ChangeRefused.class,
+                        RaftException.ChangeRejected.class,
                         refused ->
                                 assertThat(refused.reason())
                                         .isEqualTo(
@@ -75,7 +75,7 @@ class ForwardedChangesTest {
     /// The leader has made the change, and somebody has changed the same thing since.
     @Test
     void areMadeOnceWhenTheAnswerWasLost() {
-        group.lose(message -> message instanceof PeerMessage.ChangeAnswer);
+        group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var moved = move(2, "second");
         assertThat(address(move(1, "first"))).isEqualTo("first");
         assertThat(moved).isNotDone();
@@ -98,7 +98,7 @@ class ForwardedChangesTest {
 
         assertThat(added.exceptionNow())
                 .isInstanceOfSatisfying(
-                        RaftException.ChangeRefused.class,
+                        RaftException.ChangeRejected.class,
                         refused ->
                                 assertThat(refused.reason())
                                         .isEqualTo(new ChangeRejection.NotCaughtUp(NEW)));
@@ -106,7 +106,7 @@ class ForwardedChangesTest {
 
     @Test
     void mayHaveHappenedWhenTheLeaderIsLost() {
-        group.lose(message -> message instanceof PeerMessage.ChangeAnswer);
+        group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var moved = move(2, "second");
         group.cut(1);
         for (var i = 0; i < 4; i++) {
@@ -145,7 +145,7 @@ class ForwardedChangesTest {
 
     @Test
     void areAnsweredWhenLeadershipWasTransferredAndTheAnswerWasLost() {
-        group.lose(message -> message instanceof PeerMessage.ChangeAnswer);
+        group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var transferred = group.node(2).membership().transferLeadership(THREE);
         group.run();
         assertThat(group.leaderBesides(1)).isEqualTo(3);

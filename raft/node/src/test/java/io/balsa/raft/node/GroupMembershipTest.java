@@ -153,7 +153,7 @@ class GroupMembershipTest {
     @Test
     void namesTheLeaderAndItsAddressWhenAFollowerIsToHandOver() {
         var leader = group.leader().state().member();
-        var refused = group.follower().membership().handOverLeadership();
+        var refused = group.follower().membership().transferLeadershipIfLeader();
 
         assertThat(reason(refused)).isEqualTo(new ChangeRejection.NotLeader(leader));
         assertThat(refused.exceptionNow())
@@ -298,8 +298,8 @@ class GroupMembershipTest {
     private static ChangeRejection reason(CompletableFuture<?> refused) {
         assertThat(refused).failsWithin(LocalGroup.LONG);
         return Stream.of(refused.exceptionNow())
-                .map(RaftException.ChangeRefused.class::cast)
-                .map(RaftException.ChangeRefused::reason)
+                .map(RaftException.ChangeRejected.class::cast)
+                .map(RaftException.ChangeRejected::reason)
                 .findFirst()
                 .orElseThrow();
     }

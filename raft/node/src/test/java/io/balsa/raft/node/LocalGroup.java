@@ -142,7 +142,7 @@ public final class LocalGroup implements AutoCloseable {
                         .findFirst()
                         .orElseThrow();
         leader.await().recovered(LONG).join();
-        leader.await().until("a group that counts", RaftState::countsOnAllVoters, LONG).join();
+        leader.await().until("a group that counts", RaftState::allVotersProven, LONG).join();
         return leader;
     }
 

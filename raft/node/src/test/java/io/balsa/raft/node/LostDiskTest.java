@@ -50,11 +50,11 @@ class LostDiskTest {
                 .until("isolated", state -> state.logTrust() == LogTrust.ISOLATED, LocalGroup.LONG)
                 .join();
         assertThat(blank.state().lastEntry().index()).isZero();
-        assertThat(leader.state().countsOnAllVoters()).isFalse();
+        assertThat(leader.state().allVotersProven()).isFalse();
         var other = group.node(1 + 2 + 3 - leader.state().member().value() - id.value());
         other.membership().allowNextRevert(id, true).join();
         blank.await().applied(last, LocalGroup.LONG).join();
-        leader.await().until("all count", RaftState::countsOnAllVoters, LocalGroup.LONG).join();
+        leader.await().until("all count", RaftState::allVotersProven, LocalGroup.LONG).join();
         blank.await()
                 .until("proven", state -> state.logTrust() == LogTrust.PROVEN, LocalGroup.LONG)
                 .join();
@@ -93,7 +93,7 @@ class LostDiskTest {
                 .isInstanceOf(CompletionException.class)
                 .cause()
                 .isInstanceOfSatisfying(
-                        RaftException.ChangeRefused.class,
+                        RaftException.ChangeRejected.class,
                         refused -> assertThat(refused.reason()).isInstanceOf(reason));
     }
 }

@@ -78,7 +78,7 @@ public final class MemberDisk {
     /// Starts member 1 on this disk. It drops all entries that a snapshot covers.
     public RaftNode<Integer> start(NodeRuntime runtime, StateMachine<Integer> machine)
             throws IOException {
-        return start(runtime, machine, SnapshotPolicy.BY_HAND);
+        return start(runtime, machine, SnapshotPolicy.MANUAL);
     }
 
     /// The same, for a member that takes snapshots by itself.

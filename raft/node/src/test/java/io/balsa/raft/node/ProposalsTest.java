@@ -99,7 +99,7 @@ class ProposalsTest {
                     assertThat(node.propose(command("x"), other))
                             .failsWithin(LocalGroup.LONG)
                             .withThrowableThat()
-                            .withCauseInstanceOf(RaftException.OtherTerm.class);
+                            .withCauseInstanceOf(RaftException.TermMismatch.class);
                 }
             }
             var leader = group.leader();
@@ -148,7 +148,7 @@ class ProposalsTest {
     /// committed.
     @Test
     void answersCommandsAndReadsInTheTimeOfTheSetUpAlthoughNoGroupIsLeft() {
-        var limits = NodeLimits.DEFAULT.withRequestsWithin(SECOND);
+        var limits = NodeLimits.DEFAULT.withRequestTimeout(SECOND);
         try (var group = LocalGroup.of(3, limits)) {
             var leader = group.leader();
             for (var id = 1; id <= 3; id++) {
@@ -184,7 +184,7 @@ class ProposalsTest {
 
     @Test
     void givesUpReadsAfterTheTimeThatTheSetUpNames() {
-        var limits = NodeLimits.DEFAULT.withRequestsWithin(SECOND);
+        var limits = NodeLimits.DEFAULT.withRequestTimeout(SECOND);
         try (var group = LocalGroup.alone(runtime, limits)) {
             runtime.run();
             var node = group.node(1);

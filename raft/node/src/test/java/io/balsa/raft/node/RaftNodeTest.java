@@ -119,7 +119,7 @@ class RaftNodeTest {
             node.await().applied(before.id().index(), PATIENCE).join();
         }
 
-        first.await().until("all count", RaftState::countsOnAllVoters, PATIENCE).join();
+        first.await().until("all count", RaftState::allVotersProven, PATIENCE).join();
         first.close();
         nodes.remove(first.state().member());
 

@@ -37,7 +37,7 @@ class RaftStateTest {
                             .join();
 
             for (var follower : state.followers().values()) {
-                assertThat(follower.heardNanosAgo()).isLessThan(LocalGroup.LONG.toNanos());
+                assertThat(follower.contactAgeNanos()).isLessThan(LocalGroup.LONG.toNanos());
             }
             assertThat(group.follower().state().followers()).isEmpty();
         }
@@ -64,7 +64,7 @@ class RaftStateTest {
                                     LocalGroup.LONG)
                             .join();
             var follower = requireNonNull(state.followers().get(silent));
-            assertThat(follower.heardNanosAgo()).isEqualTo(Long.MAX_VALUE);
+            assertThat(follower.contactAgeNanos()).isEqualTo(Long.MAX_VALUE);
             assertThat(follower.progress().phase()).isEqualTo(FollowerProgress.Phase.PROBING);
         }
     }
@@ -84,7 +84,7 @@ class RaftStateTest {
                                     LocalGroup.LONG)
                             .join();
 
-            assertThat(state.leaderHeardNanosAgo()).isPositive();
+            assertThat(state.leaderContactAgeNanos()).isPositive();
         }
     }
 
@@ -92,7 +92,7 @@ class RaftStateTest {
     void saysHowFarTheLogHasCome() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
-            assertThat(node.state().leaderHeardNanosAgo()).isEqualTo(Long.MAX_VALUE);
+            assertThat(node.state().leaderContactAgeNanos()).isEqualTo(Long.MAX_VALUE);
             runtime.run();
             runtime.hold("disk");
             var _ = node.propose(UTF_8.encode("x"));
@@ -106,7 +106,7 @@ class RaftStateTest {
 
             assertThat(node.state().log().durableIndex()).isEqualTo(3);
             assertThat(node.state().leader()).isEqualTo(MemberId.of(1));
-            assertThat(node.state().leaderHeardNanosAgo()).isZero();
+            assertThat(node.state().leaderContactAgeNanos()).isZero();
         }
     }
 }

@@ -16,7 +16,7 @@ class SnapshotPolicyTest {
     })
     void writesALargeStateOnceItsLogIsWorthIt(
             long entries, long logMib, long stateMib, boolean isTime) {
-        assertThat(SnapshotPolicy.DEFAULT.isWorthWhole(entries, logMib << 20, stateMib << 20))
+        assertThat(SnapshotPolicy.DEFAULT.isFullSnapshotDue(entries, logMib << 20, stateMib << 20))
                 .isEqualTo(isTime);
     }
 }

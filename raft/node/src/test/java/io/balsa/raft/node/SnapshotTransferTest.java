@@ -34,19 +34,19 @@ class SnapshotTransferTest {
 
     /// About eighty chunks, in one or two seconds.
     private static final SnapshotOptions SLOWLY =
-            SnapshotOptions.of(SnapshotPolicy.BY_HAND)
+            SnapshotOptions.of(SnapshotPolicy.MANUAL)
                     .withTransfer(
                             new SnapshotTransferLimits(
                                     4 << 10, 16 << 10, 200_000, 300_000_000, 3, 2));
 
     /// Repeats requests soon, and as often as by default.
     private static final SnapshotOptions PATIENTLY =
-            SnapshotOptions.of(SnapshotPolicy.BY_HAND)
+            SnapshotOptions.of(SnapshotPolicy.MANUAL)
                     .withTransfer(
                             SnapshotTransferLimits.DEFAULT
                                     .withChunkBytes(4 << 10)
                                     .withWindowBytes(16 << 10)
-                                    .withChunkTime(Duration.ofMillis(200)));
+                                    .withChunkTimeout(Duration.ofMillis(200)));
 
     /// The point at which a transfer is stopped: two blocks and a part of the third have arrived.
     private static final int STOP = 150_000;

@@ -53,7 +53,7 @@ public final class GrpcProtocol implements TransportProtocol {
     }
 
     @Override
-    public boolean greetsWithEachFrame() {
+    public boolean sendsHelloWithEachFrame() {
         return false;
     }
 

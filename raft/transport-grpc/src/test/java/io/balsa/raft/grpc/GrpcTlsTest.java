@@ -49,7 +49,7 @@ class GrpcTlsTest {
         var link = network.open(ONE).join(GroupId.FIRST, mailboxOfOne);
 
         deliver(link, ExampleMessages.appended(1));
-        assertThat(two.statistics().connections().strangersTurnedAway()).isZero();
+        assertThat(two.statistics().connections().connectionsRejected()).isZero();
     }
 
     @Test
@@ -79,7 +79,7 @@ class GrpcTlsTest {
             // The connection was closed before everything was read, which is fine as well.
         }
 
-        assertThat(two.statistics().connections().strangersTurnedAway()).isEqualTo(1);
+        assertThat(two.statistics().connections().connectionsRejected()).isEqualTo(1);
     }
 
     private void expectRefused(@Nullable Credentials shown) {
@@ -93,7 +93,7 @@ class GrpcTlsTest {
                 () -> {
                     link.send(TWO, ExampleMessages.appended(1));
                     return mailboxOfOne.unreachable().contains(TWO)
-                            && two.statistics().connections().strangersTurnedAway() > 1;
+                            && two.statistics().connections().connectionsRejected() > 1;
                 });
         assertThat(mailboxOfTwo.hasMessage(ExampleMessages.appended(1))).isFalse();
     }

@@ -165,7 +165,7 @@ class HandshakeRefusalTest {
             var end = caller.awaitEnd();
             assertThat(end.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
             assertThat(end.getDescription()).contains("no message known here");
-            assertThat(transport.statistics().received().framesRefused()).isEqualTo(1);
+            assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
             assertThat(mailbox.mail()).isEmpty();
         }
     }
@@ -193,7 +193,7 @@ class HandshakeRefusalTest {
         transport.updateAddresses(Map.of(TWO, addressOfThree));
 
         until("unreachable", () -> mailbox.unreachable().contains(TWO));
-        until("counted", () -> three.statistics().connections().handshakesRefused() > 0);
+        until("counted", () -> three.statistics().connections().handshakesRejected() > 0);
         assertThat(three.statistics().received().messages()).isZero();
     }
 
@@ -207,7 +207,7 @@ class HandshakeRefusalTest {
             assertThat(end.getDescription()).contains(why);
             assertThat(caller.answers).isEmpty();
             assertThat(mailbox.mail()).isEmpty();
-            assertThat(transport.statistics().connections().handshakesRefused()).isEqualTo(1);
+            assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
         }
     }
 

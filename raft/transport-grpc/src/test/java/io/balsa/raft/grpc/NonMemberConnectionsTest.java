@@ -63,7 +63,7 @@ class NonMemberConnectionsTest {
     void closesTheConnectionOfWhoDoesNotGreet(String words) throws IOException {
         expectClosed(words.getBytes(US_ASCII));
 
-        assertThat(two.statistics().connections().strangersTurnedAway()).isEqualTo(1);
+        assertThat(two.statistics().connections().connectionsRejected()).isEqualTo(1);
         expectUndisturbed();
     }
 
@@ -76,7 +76,7 @@ class NonMemberConnectionsTest {
             expectClosed(noise);
         }
 
-        assertThat(two.statistics().connections().strangersTurnedAway()).isEqualTo(50);
+        assertThat(two.statistics().connections().connectionsRejected()).isEqualTo(50);
         expectUndisturbed();
     }
 
@@ -101,7 +101,7 @@ class NonMemberConnectionsTest {
             sockets[i] = new Socket(InetAddress.getLoopbackAddress(), two.port());
         }
 
-        until("turned away", () -> two.statistics().connections().strangersTurnedAway() > 0);
+        until("turned away", () -> two.statistics().connections().connectionsRejected() > 0);
         expectUndisturbed();
         for (var socket : sockets) {
             socket.close();

@@ -28,7 +28,7 @@ public final class HttpProtocol implements TransportProtocol {
 
     /// A proxy may send requests of several members over one connection.
     @Override
-    public boolean greetsWithEachFrame() {
+    public boolean sendsHelloWithEachFrame() {
         return true;
     }
 

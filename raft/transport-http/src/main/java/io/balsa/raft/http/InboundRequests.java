@@ -109,7 +109,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         if (length < 0) {
             refuse(HttpResponseStatus.LENGTH_REQUIRED, "a body without its length: give it");
         } else if (length > bytesMax) {
-            inbound.refuseOversize(length);
+            inbound.rejectOversize(length);
         } else {
             body = new InboundFrame((int) length);
             if (HttpUtil.is100ContinueExpected(request)) {

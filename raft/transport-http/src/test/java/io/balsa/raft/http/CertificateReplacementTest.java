@@ -124,7 +124,7 @@ class CertificateReplacementTest {
     }
 
     private long turnedAway() {
-        return requireNonNull(two).statistics().connections().strangersTurnedAway();
+        return requireNonNull(two).statistics().connections().connectionsRejected();
     }
 
     private void deliver(Link link, long stamp) {

@@ -113,7 +113,7 @@ class HttpRequestsTest {
         var answer = post("/raft/vote", Frame.newBuilder().addEnvelopes(HEARTBEAT).build());
 
         assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(transport.statistics().connections().handshakesRefused()).isEqualTo(1);
+        assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
     }
 
     private void expectStranger(Hello.Builder hello, String why) throws Exception {
@@ -122,7 +122,7 @@ class HttpRequestsTest {
         assertThat(answer.statusCode()).isEqualTo(403);
         assertThat(text(answer)).contains(why);
         assertThat(mailbox.mail()).isEmpty();
-        assertThat(transport.statistics().connections().handshakesRefused()).isEqualTo(1);
+        assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
     }
 
     @Test
@@ -231,7 +231,7 @@ class HttpRequestsTest {
         assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(text(answer)).contains(why);
         assertThat(mailbox.mail()).isEmpty();
-        assertThat(transport.statistics().received().framesRefused()).isEqualTo(1);
+        assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
     }
 
     private HttpResponse<byte[]> post(String path, Frame frame) throws Exception {

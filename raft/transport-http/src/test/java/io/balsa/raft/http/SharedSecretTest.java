@@ -87,7 +87,7 @@ class SharedSecretTest {
                         link.send(TWO, ExampleMessages.heartbeat(5));
                         return mailbox.hasMessage(ExampleMessages.heartbeat(5));
                     });
-            assertThat(two.statistics().connections().handshakesRefused()).isZero();
+            assertThat(two.statistics().connections().handshakesRejected()).isZero();
         }
     }
 

@@ -16,13 +16,13 @@ public record TransportStatistics(
     /// Received data.
     ///
     /// @param bytes the bytes of these frames
-    /// @param framesRefused malformed frames, of which nothing was delivered
-    public record Received(long frames, long messages, long bytes, long framesRefused) {}
+    /// @param framesRejected malformed frames, of which nothing was delivered
+    public record Received(long frames, long messages, long bytes, long framesRejected) {}
 
     /// Closed and refused connections.
     ///
     /// @param lost connections to other members that failed or were given up
-    /// @param handshakesRefused refused by this member, in either direction
-    /// @param strangersTurnedAway connections that did not use this protocol
-    public record Connections(long lost, long handshakesRefused, long strangersTurnedAway) {}
+    /// @param handshakesRejected refused by this member, in either direction
+    /// @param connectionsRejected connections that did not use this protocol
+    public record Connections(long lost, long handshakesRejected, long connectionsRejected) {}
 }

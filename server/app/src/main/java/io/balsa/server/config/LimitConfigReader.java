@@ -115,7 +115,7 @@ final class LimitConfigReader {
                 count("inbox_messages_max", usual.inboxMessagesMax()),
                 bytes("inbox_message_bytes_max", usual.inboxMessageBytesMax()),
                 count("reads_max", usual.readsMax()),
-                bytes("entry_cache_bytes_max", usual.recentBytesMax()),
+                bytes("entry_cache_bytes_max", usual.entryCacheBytesMax()),
                 bytes("unapplied_bytes_max", usual.unappliedBytesMax()),
                 usual.requestTimeoutNanos());
     }

@@ -94,7 +94,7 @@ final class SnapshotConfigReader {
                 MILLISECONDS.toNanos(
                         positive(
                                 "snapshot.transfer_chunk_timeout_ms",
-                                NANOSECONDS.toMillis(usual.chunkNanosMax()),
+                                NANOSECONDS.toMillis(usual.chunkTimeoutNanos()),
                                 CHUNK_MILLIS_MAX)),
                 (int) positive("snapshot.transfer_attempts_max", usual.attemptsMax(), TRIES_MAX),
                 (int) positive("snapshot.transfers_max", usual.transfersMax(), TRANSFERS_MAX));

@@ -215,7 +215,7 @@ final class ClientPortOpener {
     /// for ever.
     private boolean hasLeader(RaftState state) {
         return state.leader() != null
-                && state.leaderHeardNanosAgo() <= config.timing().electionMinNanos();
+                && state.leaderContactAgeNanos() <= config.timing().electionMinNanos();
     }
 
     private EtcdMaintenance maintenance(MemberServices services, ResponseHeaders headers) {

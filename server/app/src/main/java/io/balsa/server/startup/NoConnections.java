@@ -17,7 +17,7 @@ final class NoConnections implements TransportProtocol {
     }
 
     @Override
-    public boolean greetsWithEachFrame() {
+    public boolean sendsHelloWithEachFrame() {
         return false;
     }
 

@@ -151,7 +151,7 @@ class ClusterCommandsTest {
         var follower = server.state().followers().get(MemberId.of(member));
         return TestGroup.leads(server)
                 && follower != null
-                && follower.heardNanosAgo() > SILENCE_NANOS;
+                && follower.contactAgeNanos() > SILENCE_NANOS;
     }
 
     @Test

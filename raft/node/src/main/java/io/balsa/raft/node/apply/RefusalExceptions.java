@@ -52,15 +52,15 @@ public final class RefusalExceptions {
                 "this member was removed from its group: ask another member");
     }
 
-    public static RaftException.OtherTerm otherTerm(long expected) {
-        return new RaftException.OtherTerm(
+    public static RaftException.TermMismatch otherTerm(long expected) {
+        return new RaftException.TermMismatch(
                 "the command was meant for the leader of term %d, which leads no more"
                         .formatted(expected));
     }
 
-    public static RaftException.ChangeRefused asException(
+    public static RaftException.ChangeRejected asException(
             ChangeRejection reason, Membership membership) {
-        return new RaftException.ChangeRefused(reason, sentence(reason, membership));
+        return new RaftException.ChangeRejected(reason, sentence(reason, membership));
     }
 
     private static String sentence(ChangeRejection reason, Membership membership) {

@@ -42,9 +42,12 @@ final class EntryPayloads {
     private long handedOver;
 
     /// @param link the link to other members
-    /// @param recentBytesMax the most bytes to keep in memory
+    /// @param entryCacheBytesMax the most bytes to keep in memory
     EntryPayloads(
-            RestoredState restoredState, Lanes<?> lanes, Transport.Link link, long recentBytesMax) {
+            RestoredState restoredState,
+            Lanes<?> lanes,
+            Transport.Link link,
+            long entryCacheBytesMax) {
         this.lanes = lanes;
         writer = lanes.writer();
         reader = lanes.reader();
@@ -52,7 +55,7 @@ final class EntryPayloads {
         this.link = link;
         var state = restoredState.state();
         sizes = restoredState.sizes();
-        recent = new RecentEntries(state.log().lastIndex(), recentBytesMax);
+        recent = new RecentEntries(state.log().lastIndex(), entryCacheBytesMax);
         handedOver = state.commitIndex();
     }
 

@@ -76,7 +76,9 @@ final class EventLoop<R> {
         this.inbox = inbox;
         this.lanes = lanes;
         link = new CommitNotices(lanes.link(), lanes.applier()::answeredIndex);
-        log = new EntryPayloads(restoredState, lanes, link, setup.nodeLimits().recentBytesMax());
+        log =
+                new EntryPayloads(
+                        restoredState, lanes, link, setup.nodeLimits().entryCacheBytesMax());
         raft =
                 new Raft(
                         new RaftConfig(
@@ -292,10 +294,10 @@ final class EventLoop<R> {
             }
             case PeerMessage.Proposal passedOn -> proposals.onPassedOn(from, passedOn, this::step);
             case PeerMessage.ProposalAccepted accepted -> proposals.onAccepted(accepted);
-            case PeerMessage.ProposalRefused refused -> proposals.onRefused(refused);
+            case PeerMessage.ProposalRejected refused -> proposals.onRefused(refused);
             case PeerMessage.ChangeRequest request ->
                     forwardedChanges.onRequest(from, request, this::step);
-            case PeerMessage.ChangeAnswer answer -> forwardedChanges.onAnswer(from, answer, now);
+            case PeerMessage.ChangeResponse answer -> forwardedChanges.onAnswer(from, answer, now);
             case PeerMessage.SnapshotChunk _,
                     PeerMessage.SnapshotAck _,
                     PeerMessage.AppliedDigest _ -> {} // Go another way.

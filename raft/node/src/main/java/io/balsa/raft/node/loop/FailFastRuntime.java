@@ -20,8 +20,8 @@ public record FailFastRuntime(NodeRuntime runtime, Consumer<Throwable> onFailure
     }
 
     @Override
-    public Lane quickLane(String name, Runnable task) {
-        return runtime.quickLane(name, () -> run(task));
+    public Lane nonBlockingLane(String name, Runnable task) {
+        return runtime.nonBlockingLane(name, () -> run(task));
     }
 
     private void run(Runnable task) {

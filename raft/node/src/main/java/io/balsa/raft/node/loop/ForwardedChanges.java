@@ -7,9 +7,9 @@ import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.core.Timing;
-import io.balsa.raft.node.PeerMessage.ChangeAnswer;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.ChangeRequest;
+import io.balsa.raft.node.PeerMessage.ChangeResponse;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.Transport;
@@ -105,7 +105,7 @@ final class ForwardedChanges {
         return now + PATIENCE_TIMEOUTS * timing.electionMaxNanos();
     }
 
-    void onAnswer(MemberId from, ChangeAnswer message, long now) {
+    void onAnswer(MemberId from, ChangeResponse message, long now) {
         var mine = waiting.get(message.change());
         if (mine == null || !mine.leader.equals(from)) {
             return;
@@ -182,9 +182,10 @@ final class ForwardedChanges {
     void onRequest(MemberId sender, ChangeRequest message, Consumer<Event> core) {
         var known = received.getOrDefault(sender, Map.of()).get(message.change());
         if (known != null) {
-            link.send(sender, new ChangeAnswer(message.change(), known));
+            link.send(sender, new ChangeResponse(message.change(), known));
         } else if (message.what() instanceof GroupChange.CatchUp(var member, var lagEntriesMax)) {
-            link.send(sender, new ChangeAnswer(message.change(), caughtUp(member, lagEntriesMax)));
+            link.send(
+                    sender, new ChangeResponse(message.change(), caughtUp(member, lagEntriesMax)));
         } else if (message.term() == raft.term() && raft.membership().isMember(sender)) {
             remember(sender, message.change(), new ChangeOutcome.Pending());
             core.accept(
@@ -192,7 +193,7 @@ final class ForwardedChanges {
                             message.what(),
                             outcome -> {
                                 remember(sender, message.change(), outcome);
-                                link.send(sender, new ChangeAnswer(message.change(), outcome));
+                                link.send(sender, new ChangeResponse(message.change(), outcome));
                             }));
         }
     }

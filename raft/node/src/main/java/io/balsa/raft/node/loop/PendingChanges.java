@@ -60,9 +60,9 @@ final class PendingChanges {
     Event change(GroupChange what, Consumer<ChangeOutcome> onEnd) {
         changes.put(++last, onEnd);
         return switch (what) {
-            case GroupChange.OfMembers(var change, var expected) ->
+            case GroupChange.ChangeMembership(var change, var expected) ->
                     new Event.MembershipChangeRequested(last, change, expected);
-            case GroupChange.OfLeader(var to) -> new Event.TransferRequested(last, to);
+            case GroupChange.TransferLeadership(var to) -> new Event.TransferRequested(last, to);
             case GroupChange.AllowRevert(var member, var isAllowed) ->
                     new Event.RevertAllowed(last, member, isAllowed);
             case GroupChange.CatchUp _ ->

@@ -164,7 +164,7 @@ final class PendingProposals<R> {
     void onPassedOn(MemberId asker, PeerMessage.Proposal message, Consumer<Event> core) {
         if (!raft.membership().isMember(asker)) {
             var refusal = new Rejection.NotLeader(null);
-            link.send(asker, new PeerMessage.ProposalRefused(message.proposal(), refusal));
+            link.send(asker, new PeerMessage.ProposalRejected(message.proposal(), refusal));
         } else if (isNew(asker, message.proposal())) {
             foreign.put(++lastProposal, new Foreign(asker, message.proposal(), message.commands()));
             submit(
@@ -307,7 +307,7 @@ final class PendingProposals<R> {
         }
         var theirs = foreign.remove(proposal);
         if (theirs != null) {
-            link.send(theirs.asker(), new PeerMessage.ProposalRefused(theirs.proposal(), reason));
+            link.send(theirs.asker(), new PeerMessage.ProposalRejected(theirs.proposal(), reason));
         }
     }
 
@@ -338,7 +338,7 @@ final class PendingProposals<R> {
         }
     }
 
-    void onRefused(PeerMessage.ProposalRefused message) {
+    void onRefused(PeerMessage.ProposalRejected message) {
         var mine = passedOn.remove(message.proposal());
         if (mine == null) {
             return;

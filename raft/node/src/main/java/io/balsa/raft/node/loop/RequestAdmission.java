@@ -192,7 +192,7 @@ public final class RequestAdmission<R> {
                             answer,
                             state.appliedIndex(),
                             state.commitIndex(),
-                            state.leaderHeardNanosAgo());
+                            state.leaderContactAgeNanos());
                 },
                 RequestOptions.DEFAULT);
     }

@@ -77,7 +77,7 @@ public final class RunningMember<R> {
                                         this::report,
                                         applier::considerSnapshot));
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
-        loopLane = world.runtime().quickLane("loop", this::turn);
+        loopLane = world.runtime().nonBlockingLane("loop", this::turn);
         applier.onRun(this::onApplied);
     }
 

@@ -6,7 +6,7 @@ public enum RaftCounter {
     ELECTIONS_WON("terms that it began to lead"),
     ELECTIONS_LOST("elections that it stood for and did not win"),
     VOTES_GRANTED("votes for others"),
-    VOTES_REFUSED("votes that it refused others"),
+    VOTES_REJECTED("votes that it refused others"),
     MESSAGES_SENT("messages handed to the transport, which may drop some and counts those"),
     MESSAGES_RECEIVED("messages that arrived and were taken in"),
     MESSAGES_DROPPED("messages that arrived and were dropped because too many waited already"),

@@ -60,9 +60,9 @@ public final class CounterRecorder {
                     case RaftException.DiskFull _ -> "disk";
                     case RaftException.NoLeader _,
                             RaftException.Superseded _,
-                            RaftException.OtherTerm _,
+                            RaftException.TermMismatch _,
                             RaftException.OutcomeUnknown _,
-                            RaftException.ChangeRefused _,
+                            RaftException.ChangeRejected _,
                             RaftException.TimedOut _,
                             RaftException.Stopped _ ->
                             "";

@@ -111,7 +111,7 @@ public final class NodeMetrics {
 
     private void onSend(Effect.Send send) {
         if (send.message() instanceof Message.Vote(_, var granted, _, _, _)) {
-            counterRecorder.count(granted ? RaftCounter.VOTES_GRANTED : RaftCounter.VOTES_REFUSED);
+            counterRecorder.count(granted ? RaftCounter.VOTES_GRANTED : RaftCounter.VOTES_REJECTED);
         }
     }
 

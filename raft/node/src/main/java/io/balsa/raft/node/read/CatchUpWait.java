@@ -40,11 +40,11 @@ public final class CatchUpWait {
         return isCaughtUp(state);
     }
 
-    private RaftException.@Nullable ChangeRefused refusal(RaftState state) {
+    private RaftException.@Nullable ChangeRejected refusal(RaftState state) {
         var membership = state.membership();
         if (!(state.role() instanceof Role.Leader)) {
             return hasLed
-                    ? new RaftException.ChangeRefused(
+                    ? new RaftException.ChangeRejected(
                             new ChangeRejection.LeadershipLost(),
                             "this member does not lead any more, so it cannot tell how far"
                                     + " member %s is; ask the next leader".formatted(member))

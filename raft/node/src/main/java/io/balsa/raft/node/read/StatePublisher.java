@@ -61,11 +61,11 @@ public final class StatePublisher {
 
     /// The state at the end of the latest turn.
     public RaftState state() {
-        return state.at(applier.appliedIndex(), leaderHeardNanosAgo());
+        return state.at(applier.appliedIndex(), leaderContactAgeNanos());
     }
 
     /// The time since a leader was heard; [Long#MAX_VALUE] for never.
-    private long leaderHeardNanosAgo() {
+    private long leaderContactAgeNanos() {
         var heard = heardAt;
         var now = setup.world().runtime().now();
         return heard == NEVER ? Long.MAX_VALUE : Math.max(0, now - heard);

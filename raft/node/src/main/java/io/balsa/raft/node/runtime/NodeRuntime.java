@@ -16,7 +16,7 @@ public interface NodeRuntime {
     /// thread with other such tasks.
     ///
     /// @param name the name of its thread
-    default Lane quickLane(String name, Runnable task) {
+    default Lane nonBlockingLane(String name, Runnable task) {
         return lane(name, task);
     }
 

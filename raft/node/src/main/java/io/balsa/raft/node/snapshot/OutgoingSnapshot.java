@@ -105,7 +105,7 @@ final class OutgoingSnapshot implements AutoCloseable {
     /// If nothing has arrived for long, sends again from the receiver's position. Returns false if
     /// that has happened too often in a row.
     boolean mend(long now) {
-        if (isWaiting() && now - movedAt >= limits.chunkNanosMax()) {
+        if (isWaiting() && now - movedAt >= limits.chunkTimeoutNanos()) {
             tries++;
             movedAt = now;
             next = arrived;
@@ -123,7 +123,7 @@ final class OutgoingSnapshot implements AutoCloseable {
 
     /// When an answer must have come.
     long deadline() {
-        return isWaiting() ? movedAt + limits.chunkNanosMax() : Long.MAX_VALUE;
+        return isWaiting() ? movedAt + limits.chunkTimeoutNanos() : Long.MAX_VALUE;
     }
 
     /// Can a chunk or a question be sent now?

@@ -126,7 +126,7 @@ public final class SnapshotBuilder {
         var delta = newest == null || hasNoViews ? null : machine.delta();
         if (delta == null
                 && !isAsked
-                && !policy.isWorthWhole(entries, bytes, store.chain().baseBytes())) {
+                && !policy.isFullSnapshotDue(entries, bytes, store.chain().baseBytes())) {
             return;
         }
         countAnew();

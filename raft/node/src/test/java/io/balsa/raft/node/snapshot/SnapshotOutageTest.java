@@ -42,7 +42,8 @@ class SnapshotOutageTest {
 
     @Test
     void goesOnWithTheSameSnapshotAlthoughThereIsANewerOneByThen() {
-        var sender = new LoneSender(LIMITS.withTriesMax(SnapshotTransferLimits.DEFAULT.triesMax()));
+        var sender =
+                new LoneSender(LIMITS.withAttemptsMax(SnapshotTransferLimits.DEFAULT.triesMax()));
         var id = sender.newest();
         sender.begin(TWO);
         sender.run();

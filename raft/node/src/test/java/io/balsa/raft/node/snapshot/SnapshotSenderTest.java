@@ -120,7 +120,7 @@ class SnapshotSenderTest {
                 new LoneSender(
                         LIMITS.withBytesPerSecondMax(1_000)
                                 .withWindowBytes(2_000)
-                                .withChunkTime(Duration.ofSeconds(10)));
+                                .withChunkTimeout(Duration.ofSeconds(10)));
         sender.begin(TWO);
         sender.run();
         sender.acknowledge(TWO, 0, Outcome.RECEIVED);
@@ -239,7 +239,7 @@ class SnapshotSenderTest {
 
     @Test
     void takesTheTimeOfAChunkFromTheEmbedder() {
-        assertThat(LIMITS.withChunkTime(Duration.ofMillis(20)).chunkNanosMax())
+        assertThat(LIMITS.withChunkTimeout(Duration.ofMillis(20)).chunkTimeoutNanos())
                 .isEqualTo(20_000_000);
     }
 }

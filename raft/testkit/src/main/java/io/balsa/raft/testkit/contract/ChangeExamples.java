@@ -7,9 +7,9 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerMessage.ChangeAnswer;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.ChangeRequest;
+import io.balsa.raft.node.PeerMessage.ChangeResponse;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 
 import java.util.ArrayList;
@@ -28,23 +28,24 @@ final class ChangeExamples {
 
     static List<PeerMessage> all() {
         var messages = new ArrayList<PeerMessage>();
-        messages.add(new ChangeRequest(-7, 6, new GroupChange.OfLeader(null)));
-        messages.add(new ChangeRequest(8, 6, new GroupChange.OfLeader(THREE)));
+        messages.add(new ChangeRequest(-7, 6, new GroupChange.TransferLeadership(null)));
+        messages.add(new ChangeRequest(8, 6, new GroupChange.TransferLeadership(THREE)));
         messages.add(new ChangeRequest(8, 6, new GroupChange.CatchUp(THREE, 100)));
         messages.add(new ChangeRequest(8, 6, new GroupChange.AllowRevert(THREE, true)));
         messages.add(
                 new ChangeRequest(
                         9,
                         6,
-                        new GroupChange.OfMembers(new MembershipChange.Batch(changes()), ENTRY)));
+                        new GroupChange.ChangeMembership(
+                                new MembershipChange.Batch(changes()), ENTRY)));
         for (var change : changes()) {
-            messages.add(new ChangeRequest(10, 6, new GroupChange.OfMembers(change, null)));
+            messages.add(new ChangeRequest(10, 6, new GroupChange.ChangeMembership(change, null)));
         }
         var reached = new MembershipEntry(ENTRY, Membership.ofVoters(addresses()));
-        messages.add(new ChangeAnswer(10, new ChangeOutcome.Pending()));
-        messages.add(new ChangeAnswer(10, new ChangeOutcome.Done(reached)));
+        messages.add(new ChangeResponse(10, new ChangeOutcome.Pending()));
+        messages.add(new ChangeResponse(10, new ChangeOutcome.Done(reached)));
         for (var refusal : refusals()) {
-            messages.add(new ChangeAnswer(11, new ChangeOutcome.Rejected(refusal)));
+            messages.add(new ChangeResponse(11, new ChangeOutcome.Rejected(refusal)));
         }
         return messages;
     }

@@ -80,7 +80,7 @@ final class LivenessCheck<R> {
     /// This holds only when all voters count. A member that lost its disk is not part of a majority
     /// until a leader has sent it everything and told it so.
     void goOnWithoutSomeDisks(SimulatedClient<R> client, RandomGenerator random) {
-        await("a group in which all voters count, and know it", this::countsOnAllVoters);
+        await("a group in which all voters count, and know it", this::allVotersProven);
         var voters =
                 new ArrayList<>(
                         group.properMembers().stream()
@@ -116,7 +116,7 @@ final class LivenessCheck<R> {
     ///
     /// Returns false if one of them does not know it, because the end was damaged, too.
     boolean recoverDamagedLogs() {
-        await("a group in which all voters count, and know it", this::countsOnAllVoters);
+        await("a group in which all voters count, and know it", this::allVotersProven);
         await("equal state before logs are damaged", () -> isAgreed() && isEqual());
         var voters = group.membership().voters();
         var damaged =
@@ -131,7 +131,7 @@ final class LivenessCheck<R> {
         }
         group.coverage().add("damaged logs replaced together", known);
         damaged.forEach(SimulatedMember::start);
-        await("equal state after logs were damaged", () -> countsOnAllVoters() && isEqual());
+        await("equal state after logs were damaged", () -> allVotersProven() && isEqual());
         return true;
     }
 
@@ -195,10 +195,10 @@ final class LivenessCheck<R> {
                                                 || member.state().role() instanceof Role.Follower));
     }
 
-    private boolean countsOnAllVoters() {
+    private boolean allVotersProven() {
         var leader = group.leader();
         return leader != null
-                && leader.state().countsOnAllVoters()
+                && leader.state().allVotersProven()
                 && group.properMembers().stream()
                         .allMatch(member -> member.state().logTrust() == LogTrust.PROVEN);
     }

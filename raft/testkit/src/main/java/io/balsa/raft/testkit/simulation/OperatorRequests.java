@@ -30,7 +30,7 @@ final class OperatorRequests<R> {
 
     /// Requests a change that must be refused.
     void sendWrong(SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
-        group.coverage().count("operator: MISTAKE");
+        group.coverage().count("operator: INVALID_CHANGE");
         ask(
                 member,
                 change,
@@ -102,7 +102,7 @@ final class OperatorRequests<R> {
     private String nameOf(Throwable failure) {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         var reason = cause == null ? failure : cause;
-        if (reason instanceof RaftException.ChangeRefused refused) {
+        if (reason instanceof RaftException.ChangeRejected refused) {
             return "refused: " + refused.reason().getClass().getSimpleName();
         }
         if (!(reason instanceof RaftException)) {

@@ -124,7 +124,7 @@ record Scenario(
                         random.nextInt(1, 6),
                         random.nextInt(1, 4));
         return new SnapshotOptions(
-                isByHand ? SnapshotPolicy.BY_HAND : SnapshotPolicy.everyEntries(entries),
+                isByHand ? SnapshotPolicy.MANUAL : SnapshotPolicy.everyEntries(entries),
                 new MergePolicy(1 + (int) entries % 4, 10L * chunk, timing.electionMaxNanos()),
                 transfer);
     }

@@ -54,9 +54,9 @@ public final class Fingerprint {
             }
             case PeerMessage.Proposal _,
                     PeerMessage.ProposalAccepted _,
-                    PeerMessage.ProposalRefused _,
+                    PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeAnswer _,
+                    PeerMessage.ChangeResponse _,
                     PeerMessage.SnapshotChunk _,
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);

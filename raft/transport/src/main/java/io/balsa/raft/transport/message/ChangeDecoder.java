@@ -9,9 +9,9 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.node.PeerMessage.ChangeAnswer;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.ChangeRequest;
+import io.balsa.raft.node.PeerMessage.ChangeResponse;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.v1.Wire;
@@ -32,11 +32,11 @@ final class ChangeDecoder {
                     case MEMBERS -> {
                         var change = change(wire.getMembers());
                         MembershipFormat.checkAddresses(change.addresses());
-                        yield new GroupChange.OfMembers(
+                        yield new GroupChange.ChangeMembership(
                                 change, wire.hasExpected() ? entryId(wire.getExpected()) : null);
                     }
                     case LEADER ->
-                            new GroupChange.OfLeader(
+                            new GroupChange.TransferLeadership(
                                     wire.getLeader() == 0 ? null : MemberId.of(wire.getLeader()));
                     case CATCH_UP ->
                             new GroupChange.CatchUp(
@@ -96,7 +96,7 @@ final class ChangeDecoder {
         return new TreeSet<>(addresses(wire).keySet());
     }
 
-    static ChangeAnswer answer(Wire.ChangeAnswer wire) throws MalformedFrame {
+    static ChangeResponse answer(Wire.ChangeResponse wire) throws MalformedFrame {
         var outcome =
                 switch (wire.getOutcomeCase()) {
                     case PENDING -> new ChangeOutcome.Pending();
@@ -112,10 +112,10 @@ final class ChangeDecoder {
                     case OUTCOME_NOT_SET ->
                             throw new MalformedFrame("a change has no outcome known here");
                 };
-        return new ChangeAnswer(wire.getChange(), outcome);
+        return new ChangeResponse(wire.getChange(), outcome);
     }
 
-    private static ChangeRejection refusal(Wire.ChangeRefused wire) throws MalformedFrame {
+    private static ChangeRejection refusal(Wire.ChangeRejected wire) throws MalformedFrame {
         return switch (wire.getReason()) {
             case NOT_LEADER ->
                     new ChangeRejection.NotLeader(wire.getMember() == 0 ? null : member(wire));
@@ -138,7 +138,7 @@ final class ChangeDecoder {
         };
     }
 
-    private static ChangeRejection aboutMember(Wire.ChangeRefused wire) throws MalformedFrame {
+    private static ChangeRejection aboutMember(Wire.ChangeRejected wire) throws MalformedFrame {
         return switch (wire.getReason()) {
             case UNKNOWN_MEMBER -> new ChangeRejection.UnknownMember(member(wire));
             case MEMBER_EXISTS -> new ChangeRejection.MemberExists(member(wire));
@@ -152,7 +152,7 @@ final class ChangeDecoder {
         };
     }
 
-    private static MemberId member(Wire.ChangeRefused wire) {
+    private static MemberId member(Wire.ChangeRejected wire) {
         return MemberId.of(wire.getMember());
     }
 }

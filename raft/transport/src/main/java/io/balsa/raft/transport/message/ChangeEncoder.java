@@ -7,12 +7,12 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.log.MembershipFormat;
-import io.balsa.raft.node.PeerMessage.ChangeAnswer;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.ChangeRequest;
+import io.balsa.raft.node.PeerMessage.ChangeResponse;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.transport.v1.Wire;
-import io.balsa.raft.transport.v1.Wire.ChangeRefused.Reason;
+import io.balsa.raft.transport.v1.Wire.ChangeRejected.Reason;
 import io.balsa.raft.transport.v1.Wire.MembershipChange.Kind;
 
 import org.jspecify.annotations.Nullable;
@@ -29,13 +29,14 @@ final class ChangeEncoder {
         var wire =
                 Wire.ChangeRequest.newBuilder().setChange(request.change()).setTerm(request.term());
         switch (request.what()) {
-            case GroupChange.OfMembers(var change, var expected) -> {
+            case GroupChange.ChangeMembership(var change, var expected) -> {
                 wire.setMembers(wire(change));
                 if (expected != null) {
                     wire.setExpected(MessageEncoder.wire(expected));
                 }
             }
-            case GroupChange.OfLeader(var to) -> wire.setLeader(to == null ? 0 : to.value());
+            case GroupChange.TransferLeadership(var to) ->
+                    wire.setLeader(to == null ? 0 : to.value());
             case GroupChange.CatchUp(var member, var lagEntriesMax) ->
                     wire.getCatchUpBuilder()
                             .setMember(member.value())
@@ -85,8 +86,8 @@ final class ChangeEncoder {
         return change;
     }
 
-    static Wire.ChangeAnswer.Builder wire(ChangeAnswer answer) {
-        var wire = Wire.ChangeAnswer.newBuilder().setChange(answer.change());
+    static Wire.ChangeResponse.Builder wire(ChangeResponse answer) {
+        var wire = Wire.ChangeResponse.newBuilder().setChange(answer.change());
         return switch (answer.outcome()) {
             case ChangeOutcome.Pending() ->
                     wire.setPending(Wire.ChangePending.getDefaultInstance());
@@ -102,7 +103,7 @@ final class ChangeEncoder {
         };
     }
 
-    private static Wire.ChangeRefused.Builder wire(ChangeRejection refusal) {
+    private static Wire.ChangeRejected.Builder wire(ChangeRejection refusal) {
         return switch (refusal) {
             case ChangeRejection.NotLeader(var leader) -> about(Reason.NOT_LEADER, leader);
             case ChangeRejection.NotReady() -> because(Reason.NOT_READY);
@@ -136,15 +137,15 @@ final class ChangeEncoder {
         };
     }
 
-    private static Wire.ChangeRefused.Builder because(Reason reason) {
-        return Wire.ChangeRefused.newBuilder().setReason(reason);
+    private static Wire.ChangeRejected.Builder because(Reason reason) {
+        return Wire.ChangeRejected.newBuilder().setReason(reason);
     }
 
-    private static Wire.ChangeRefused.Builder about(Reason reason, @Nullable MemberId member) {
+    private static Wire.ChangeRejected.Builder about(Reason reason, @Nullable MemberId member) {
         return because(reason).setMember(member == null ? 0 : member.value());
     }
 
-    private static Wire.ChangeRefused.Builder about(Reason reason, EntryId entry) {
+    private static Wire.ChangeRejected.Builder about(Reason reason, EntryId entry) {
         return because(reason).setEntry(MessageEncoder.wire(entry));
     }
 }

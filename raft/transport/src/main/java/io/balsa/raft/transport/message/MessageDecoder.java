@@ -231,7 +231,7 @@ public final class MessageDecoder {
                 accepted.getProposal(), entryId(accepted.getFirst()));
     }
 
-    private static PeerMessage refused(Wire.ProposalRefused refused) throws MalformedFrame {
+    private static PeerMessage refused(Wire.ProposalRejected refused) throws MalformedFrame {
         var reason =
                 switch (refused.getReasonCase()) {
                     case NOT_LEADER -> new Rejection.NotLeader(leader(refused.getNotLeader()));
@@ -254,7 +254,7 @@ public final class MessageDecoder {
                     case REASON_NOT_SET ->
                             throw new MalformedFrame("a refusal gives no reason known here");
                 };
-        return new PeerMessage.ProposalRefused(refused.getProposal(), reason);
+        return new PeerMessage.ProposalRejected(refused.getProposal(), reason);
     }
 
     private PeerMessage snapshotChunk(Wire.SnapshotChunk chunk) throws MalformedFrame {

@@ -50,11 +50,11 @@ public final class MessageEncoder {
                     envelope.getProposalAcceptedBuilder()
                             .setProposal(proposal)
                             .setFirst(wire(first));
-            case PeerMessage.ProposalRefused(var proposal, var reason) ->
+            case PeerMessage.ProposalRejected(var proposal, var reason) ->
                     envelope.setProposalRejected(refused(proposal, reason));
             case PeerMessage.ChangeRequest request ->
                     envelope.setChangeRequest(ChangeEncoder.wire(request));
-            case PeerMessage.ChangeAnswer answer ->
+            case PeerMessage.ChangeResponse answer ->
                     envelope.setChangeResponse(ChangeEncoder.wire(answer));
             case SnapshotChunk chunk -> {
                 envelope.setSnapshotChunk(wire(chunk));
@@ -205,8 +205,8 @@ public final class MessageEncoder {
         return Wire.Appended.newBuilder().setTerm(term).setMatched(matched).setStamp(stamp);
     }
 
-    private static Wire.ProposalRefused.Builder refused(long proposal, Rejection reason) {
-        var refused = Wire.ProposalRefused.newBuilder().setProposal(proposal);
+    private static Wire.ProposalRejected.Builder refused(long proposal, Rejection reason) {
+        var refused = Wire.ProposalRejected.newBuilder().setProposal(proposal);
         switch (reason) {
             case Rejection.NotLeader(var leader) ->
                     refused.getNotLeaderBuilder().setLeader(leader == null ? 0 : leader.value());

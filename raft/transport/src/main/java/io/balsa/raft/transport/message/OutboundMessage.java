@@ -32,9 +32,9 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
             case PeerMessage.SnapshotChunk chunk -> bytes += PAYLOAD_BYTES + chunk.contentBytes();
             case PeerMessage.ProposalAccepted _,
-                    PeerMessage.ProposalRefused _,
+                    PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeAnswer _,
+                    PeerMessage.ChangeResponse _,
                     PeerMessage.SnapshotAck _,
                     PeerMessage.AppliedDigest _ -> {}
         }

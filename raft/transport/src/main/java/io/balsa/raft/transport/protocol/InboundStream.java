@@ -11,7 +11,7 @@ public interface InboundStream {
     void onRequest(byte[] bytes, TrafficKind traffic);
 
     /// Closes the stream because the other side announces a frame of this size.
-    void refuseOversize(long bytes);
+    void rejectOversize(long bytes);
 
     /// Closes the stream because `what` is invalid, and counts that.
     void refuse(CloseReason closeReason, String what);

@@ -40,9 +40,9 @@ public enum TrafficKind {
             case PeerMessage.Protocol(var protocol, _) -> of(protocol);
             case PeerMessage.Proposal _,
                     PeerMessage.ProposalAccepted _,
-                    PeerMessage.ProposalRefused _,
+                    PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
-                    PeerMessage.ChangeAnswer _,
+                    PeerMessage.ChangeResponse _,
                     PeerMessage.AppliedDigest _ ->
                     REPLICATION;
             case PeerMessage.SnapshotChunk _, PeerMessage.SnapshotAck _ -> SNAPSHOT;

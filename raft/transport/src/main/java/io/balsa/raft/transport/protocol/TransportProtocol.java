@@ -17,7 +17,7 @@ public interface TransportProtocol {
     }
 
     /// Does each frame name its sender? Otherwise only the first frame of a stream does.
-    boolean greetsWithEachFrame();
+    boolean sendsHelloWithEachFrame();
 
     /// Begins to listen for other members, and passes their connections to `inboundStreams`.
     ///

@@ -79,7 +79,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     }
 
     private void turnAway(Channel connection, String subject, String why) {
-        counters.strangersTurnedAway.increment();
+        counters.connectionsRejected.increment();
         rateLimitedLog.warn(
                 subject,
                 "closed a connection to the peer port from "

@@ -14,10 +14,10 @@ final class Counters {
     final LongAdder framesReceived = new LongAdder();
     final LongAdder messagesReceived = new LongAdder();
     final LongAdder bytesReceived = new LongAdder();
-    final LongAdder framesRefused = new LongAdder();
+    final LongAdder framesRejected = new LongAdder();
     final LongAdder connectionsLost = new LongAdder();
-    final LongAdder handshakesRefused = new LongAdder();
-    final LongAdder strangersTurnedAway = new LongAdder();
+    final LongAdder handshakesRejected = new LongAdder();
+    final LongAdder connectionsRejected = new LongAdder();
     final Histogram.Recorder roundTrips = new Histogram.Recorder();
 
     TransportStatistics statistics() {
@@ -31,9 +31,9 @@ final class Counters {
                         framesReceived.sum(),
                         messagesReceived.sum(),
                         bytesReceived.sum(),
-                        framesRefused.sum()),
+                        framesRejected.sum()),
                 new TransportStatistics.Connections(
-                        connectionsLost.sum(), handshakesRefused.sum(), strangersTurnedAway.sum()),
+                        connectionsLost.sum(), handshakesRejected.sum(), connectionsRejected.sum()),
                 roundTrips.histogram());
     }
 }

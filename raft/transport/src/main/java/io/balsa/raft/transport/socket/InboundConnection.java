@@ -78,7 +78,7 @@ final class InboundConnection implements InboundStream {
         counters.framesReceived.increment();
         counters.bytesReceived.add(bytes.length);
         if (bytes.length > inboundConnections.context().limits().frameBytesMax()) {
-            refuseOversize(bytes.length);
+            rejectOversize(bytes.length);
             return;
         }
         try {
@@ -103,7 +103,7 @@ final class InboundConnection implements InboundStream {
     }
 
     @Override
-    public void refuseOversize(long bytes) {
+    public void rejectOversize(long bytes) {
         refuse(
                 CloseReason.OVERSIZE,
                 "a frame of %d bytes, %d are the most: give all members the same frameBytesMax"
@@ -113,7 +113,7 @@ final class InboundConnection implements InboundStream {
     @Override
     public void refuse(CloseReason closeReason, String what) {
         if (!isClosed) {
-            inboundConnections.context().counters().framesRefused.increment();
+            inboundConnections.context().counters().framesRejected.increment();
             inboundConnections.complain(this, "sent " + what);
             close(closeReason, what);
         }
@@ -138,7 +138,7 @@ final class InboundConnection implements InboundStream {
             }
         }
         if (objection != null) {
-            inboundConnections.context().counters().handshakesRefused.increment();
+            inboundConnections.context().counters().handshakesRejected.increment();
             inboundConnections.complain(this, "was refused: " + objection);
             close(CloseReason.STRANGER, objection);
             return false;

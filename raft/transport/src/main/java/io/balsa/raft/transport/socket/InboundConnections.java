@@ -53,7 +53,7 @@ final class InboundConnections implements InboundStreams {
     /// The random number for a caller's proof. If a proxy may share connections, it stays the same
     /// while this member runs.
     ByteString nonce() {
-        return context.protocol().greetsWithEachFrame() ? nonce : SharedSecret.nonce();
+        return context.protocol().sendsHelloWithEachFrame() ? nonce : SharedSecret.nonce();
     }
 
     ConnectionContext context() {

@@ -79,7 +79,7 @@ final class OutboundConnection implements TransportProtocol.Answers {
     /// The beginning of each frame.
     Frame.Builder head() {
         var head = Frame.newBuilder();
-        return context.protocol().greetsWithEachFrame() ? head.setHello(hello) : head;
+        return context.protocol().sendsHelloWithEachFrame() ? head.setHello(hello) : head;
     }
 
     void write(OutboundFrame frame) {
@@ -120,17 +120,17 @@ final class OutboundConnection implements TransportProtocol.Answers {
     private void greet(Frame frame) {
         var objection = context.handshake().objection(frame.getHello(), member);
         if (objection != null) {
-            context.counters().handshakesRefused.increment();
+            context.counters().handshakesRejected.increment();
             end(objection);
             return;
         }
         var confirmed = context.handshake().confirmed(hello, frame.getHello());
         if (confirmed == null) {
-            context.counters().handshakesRefused.increment();
+            context.counters().handshakesRejected.increment();
             end(context.handshake().wrongSecret(member.value()));
             return;
         }
-        if (!confirmed.equals(hello) && !context.protocol().greetsWithEachFrame()) {
+        if (!confirmed.equals(hello) && !context.protocol().sendsHelloWithEachFrame()) {
             stream.write(Frames.hello(confirmed));
         }
         hello = confirmed;

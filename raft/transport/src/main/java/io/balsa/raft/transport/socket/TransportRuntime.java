@@ -47,7 +47,7 @@ final class TransportRuntime implements NodeRuntime {
     }
 
     @Override
-    public Lane quickLane(String name, Runnable task) {
+    public Lane nonBlockingLane(String name, Runnable task) {
         return new LoopLane(task);
     }
 

@@ -42,7 +42,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
 
     @Override
     public void onOversize(int bytes) {
-        inbound().refuseOversize(bytes);
+        inbound().rejectOversize(bytes);
     }
 
     /// The connection filter has already refused connections that do not begin as members do.

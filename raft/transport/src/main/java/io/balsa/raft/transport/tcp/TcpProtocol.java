@@ -25,7 +25,7 @@ public final class TcpProtocol implements TransportProtocol {
     }
 
     @Override
-    public boolean greetsWithEachFrame() {
+    public boolean sendsHelloWithEachFrame() {
         return false;
     }
 

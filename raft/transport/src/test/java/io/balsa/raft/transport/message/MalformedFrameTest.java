@@ -70,12 +70,12 @@ class MalformedFrameTest {
                 Envelope.newBuilder().setAppended(Wire.Appended.newBuilder().setMatched(-5)),
                 "matched is not negative");
         refuses(
-                Envelope.newBuilder().setProposalRejected(Wire.ProposalRefused.newBuilder()),
+                Envelope.newBuilder().setProposalRejected(Wire.ProposalRejected.newBuilder()),
                 "no reason known here");
         refuses(
                 Envelope.newBuilder()
                         .setProposalRejected(
-                                Wire.ProposalRefused.newBuilder()
+                                Wire.ProposalRejected.newBuilder()
                                         .setNotLeader(Wire.NotLeader.newBuilder().setLeader(-1))),
                 "a member id is positive");
     }

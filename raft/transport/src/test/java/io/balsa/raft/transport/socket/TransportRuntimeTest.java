@@ -43,7 +43,7 @@ class TransportRuntimeTest {
         var runs = new AtomicInteger();
         var enough = new CountDownLatch(1_000);
         var lane =
-                runtime.quickLane(
+                runtime.nonBlockingLane(
                         "quick",
                         () -> {
                             threads.add(Thread.currentThread());
@@ -67,7 +67,7 @@ class TransportRuntimeTest {
         var cameAt = new AtomicReference<@Nullable Long>();
         var lane = new AtomicReference<Lane>();
         lane.set(
-                runtime.quickLane(
+                runtime.nonBlockingLane(
                         "quick",
                         () -> {
                             if (askedFor.get() == null) {
@@ -99,7 +99,7 @@ class TransportRuntimeTest {
         var listening = listen(reader);
         var lane = new AtomicReference<Lane>();
         lane.set(
-                runtime.quickLane(
+                runtime.nonBlockingLane(
                         "busy",
                         () -> {
                             var end = System.nanoTime() + 1_000_000;
@@ -136,12 +136,12 @@ class TransportRuntimeTest {
     @Test
     void runsNothingAfterItsEnd() {
         var runs = new AtomicInteger();
-        var lane = runtime.quickLane("quick", runs::incrementAndGet);
+        var lane = runtime.nonBlockingLane("quick", runs::incrementAndGet);
         lane.wake();
         lane.close();
         var before = runs.get();
         lane.wake();
-        runtime.quickLane("other", () -> {}).close();
+        runtime.nonBlockingLane("other", () -> {}).close();
         assertThat(runs.get()).isEqualTo(before);
     }
 
@@ -150,7 +150,7 @@ class TransportRuntimeTest {
         var ended = new CountDownLatch(1);
         var lane = new AtomicReference<Lane>();
         lane.set(
-                runtime.quickLane(
+                runtime.nonBlockingLane(
                         "quick",
                         () -> {
                             lane.get().close();

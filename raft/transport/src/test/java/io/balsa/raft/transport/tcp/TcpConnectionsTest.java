@@ -159,7 +159,7 @@ class TcpConnectionsTest {
             caller.send(HEARTBEAT);
 
             assertThat(caller.awaitFarewell()).contains("a frame that makes no sense");
-            assertThat(transport.statistics().received().framesRefused()).isEqualTo(1);
+            assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
             assertThat(mailbox.mail()).isEmpty();
         }
     }
@@ -206,7 +206,7 @@ class TcpConnectionsTest {
             caller.say(words);
 
             assertThat(caller.awaitEnd()).isEmpty();
-            assertThat(transport.statistics().connections().strangersTurnedAway()).isEqualTo(1);
+            assertThat(transport.statistics().connections().connectionsRejected()).isEqualTo(1);
         }
     }
 

@@ -89,8 +89,8 @@ record AdminResponses(MemberAddressLookup addresses) {
                 Follower.newBuilder()
                         .setMatchedIndex(state.matchedIndex())
                         .setPhase(phase(state.progress().phase()));
-        if (state.heardNanosAgo() != Long.MAX_VALUE) {
-            follower.setHeardMsAgo(NANOSECONDS.toMillis(state.heardNanosAgo()));
+        if (state.contactAgeNanos() != Long.MAX_VALUE) {
+            follower.setHeardMsAgo(NANOSECONDS.toMillis(state.contactAgeNanos()));
         }
         return follower.build();
     }

@@ -186,7 +186,7 @@ public final class Locks {
 
     private void look() {
         // During an election no leader is known. That alone is no reason.
-        if (store.state().leaderHeardNanosAgo() > NO_LEADER_NANOS_MAX) {
+        if (store.state().leaderContactAgeNanos() > NO_LEADER_NANOS_MAX) {
             waiting.forEach(LockAttempt::onNoLeader);
         }
     }

@@ -129,7 +129,7 @@ public final class GroupAdministration {
         if (expected != null && expected.index() > present.index()) {
             var reason = new ChangeRejection.InProgress(expected);
             return failedFuture(
-                    new RaftException.ChangeRefused(
+                    new RaftException.ChangeRejected(
                             reason, "this member does not know entry " + expected + " yet"));
         }
         try {

@@ -31,7 +31,7 @@ final class MemberAddressCheck {
                 if (!other.getKey().equals(entry.getKey())
                         && other.getValue().equals(entry.getValue())) {
                     throw RequestFailure.ofChange(
-                            new RaftException.ChangeRefused(
+                            new RaftException.ChangeRejected(
                                     new ChangeRejection.MemberExists(other.getKey()),
                                     "the group has member %s at %s; remove or move that one first"
                                             .formatted(other.getKey(), other.getValue())));

@@ -89,9 +89,9 @@ public final class RequestFailure extends Exception {
     public static RequestFailure of(RaftException failure) {
         var category =
                 switch (failure) {
-                    case RaftException.NoLeader _, RaftException.ChangeRefused _ ->
+                    case RaftException.NoLeader _, RaftException.ChangeRejected _ ->
                             FailureCategory.NO_LEADER;
-                    case RaftException.Superseded _, RaftException.OtherTerm _ ->
+                    case RaftException.Superseded _, RaftException.TermMismatch _ ->
                             FailureCategory.LEADER_CHANGED;
                     case RaftException.Overloaded _ -> FailureCategory.OVERLOADED;
                     case RaftException.DiskFull _ -> FailureCategory.DISK_FULL;
@@ -110,7 +110,7 @@ public final class RequestFailure extends Exception {
     public static RequestFailure ofChange(RaftException failure) {
         var category =
                 switch (failure) {
-                    case RaftException.ChangeRefused refused -> category(refused.reason());
+                    case RaftException.ChangeRejected refused -> category(refused.reason());
                     case RaftException.TooLarge _ -> FailureCategory.INVALID;
                     case RaftException.OutcomeUnknown _ -> FailureCategory.TIMED_OUT;
                     default -> of(failure).category;
@@ -119,7 +119,7 @@ public final class RequestFailure extends Exception {
                 category,
                 String.valueOf(failure.getMessage()),
                 failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.REFUSED,
-                failure instanceof RaftException.ChangeRefused refused ? refused.reason() : null);
+                failure instanceof RaftException.ChangeRejected refused ? refused.reason() : null);
     }
 
     private static FailureCategory category(ChangeRejection refusal) {

@@ -193,7 +193,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// Does the reason for the refusal usually end soon?
     private boolean isPassing(RaftException failure) {
         return failure instanceof RaftException.NoLeader
-                || (failure instanceof RaftException.ChangeRefused refused
+                || (failure instanceof RaftException.ChangeRejected refused
                         && isPassing(refused.reason()));
     }
 

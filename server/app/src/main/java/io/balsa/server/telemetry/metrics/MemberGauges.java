@@ -53,7 +53,7 @@ final class MemberGauges {
     private static void bindCounters(MeterRegistry registry, RaftNode<?> node) {
         var votes = "raft_vote_requests";
         count(registry, node, votes, Tags.of("granted", "true"), RaftCounter.VOTES_GRANTED);
-        count(registry, node, votes, Tags.of("granted", "false"), RaftCounter.VOTES_REFUSED);
+        count(registry, node, votes, Tags.of("granted", "false"), RaftCounter.VOTES_REJECTED);
         count(registry, node, "storage_snapshots_built", Tags.empty(), RaftCounter.SNAPSHOTS_BUILT);
         count(
                 registry,

@@ -144,7 +144,7 @@ class EtcdClusterTest {
 
     private static boolean isHeard(Server leader, Server follower) {
         var progress = leader.state().followers().get(follower.state().member());
-        return progress != null && progress.heardNanosAgo() < SILENCE_NANOS;
+        return progress != null && progress.contactAgeNanos() < SILENCE_NANOS;
     }
 
     @Test

@@ -227,7 +227,8 @@ class EtcdLockTest {
         servers.get(2).close();
 
         assertThatThrownBy(() -> get(waiting)).hasMessage("UNAVAILABLE: etcdserver: no leader");
-        assertThat(last.state().leaderHeardNanosAgo()).isGreaterThan(TimeUnit.SECONDS.toNanos(10));
+        assertThat(last.state().leaderContactAgeNanos())
+                .isGreaterThan(TimeUnit.SECONDS.toNanos(10));
     }
 
     /// Each waits for the one before it, so an unlock costs as much as with one waiting client.

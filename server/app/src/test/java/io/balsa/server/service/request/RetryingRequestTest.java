@@ -185,7 +185,7 @@ class RetryingRequestTest {
     @Test
     void triesAChangeAgainWhileAnotherIsUnderWay() throws Exception {
         var underWay =
-                new RaftException.ChangeRefused(
+                new RaftException.ChangeRejected(
                         new ChangeRejection.InProgress(EntryId.NONE), "wait");
 
         assertThat(
@@ -196,7 +196,8 @@ class RetryingRequestTest {
 
     @Test
     void neverTriesAChangeAgainThatTheGroupDoesNotWant() {
-        var unwanted = new RaftException.ChangeRefused(new ChangeRejection.EmptyMembership(), "no");
+        var unwanted =
+                new RaftException.ChangeRejected(new ChangeRejection.EmptyMembership(), "no");
 
         var failure = failure(request(Kind.MEMBERSHIP_CHANGE, unwanted));
 

@@ -65,7 +65,7 @@ public record OpenraftMetrics(Supplier<RaftState> state) implements HttpHandler 
     }
 
     private static void putQuorumAck(ObjectNode body, RaftState now) {
-        var nanos = now.leaderHeardNanosAgo();
+        var nanos = now.leaderContactAgeNanos();
         if (now.role() instanceof Role.Leader && nanos != Long.MAX_VALUE) {
             body.put("millis_since_quorum_ack", NANOSECONDS.toMillis(nanos));
         } else {
@@ -91,7 +91,7 @@ public record OpenraftMetrics(Supplier<RaftState> state) implements HttpHandler 
                 .forEach((member, follower) -> {
                     var matched = follower.matchedIndex();
                     replication.putObject(member.toString()).put("index", matched);
-                    var nanos = follower.heardNanosAgo();
+                    var nanos = follower.contactAgeNanos();
                     heartbeat.put(
                             member.toString(),
                             nanos == Long.MAX_VALUE ? null : (Long) NANOSECONDS.toMillis(nanos));
