@@ -18,8 +18,8 @@ import java.time.Duration;
 ///   up cause no reads from disk; entries that all members have are not kept
 /// @param unappliedBytesMax the most bytes of entries that are committed and not applied; beyond
 ///   that, proposals are refused until the state machine has caught up
-/// @param requestNanosMax how long to wait for an answer, in nanoseconds, unless the caller says
-///   otherwise: 10 s by default; [Long#MAX_VALUE] for no limit
+/// @param requestTimeoutNanos how long to wait for an answer, in nanoseconds, unless the caller
+///   says otherwise: 10 s by default; [Long#MAX_VALUE] for no limit
 public record NodeLimits(
         int commandBytesMax,
         int inboxRequestsMax,
@@ -29,7 +29,7 @@ public record NodeLimits(
         int readsMax,
         long entryCacheBytesMax,
         long unappliedBytesMax,
-        long requestNanosMax) {
+        long requestTimeoutNanos) {
 
     /// The approximate memory of an entry without its payload. Included in the limits, so that many
     /// small entries count, too.
@@ -56,7 +56,7 @@ public record NodeLimits(
                 || readsMax <= 0
                 || entryCacheBytesMax <= 0
                 || unappliedBytesMax <= 0
-                || requestNanosMax <= 0) {
+                || requestTimeoutNanos <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
     }
@@ -72,7 +72,7 @@ public record NodeLimits(
                 readsMax,
                 entryCacheBytesMax,
                 unappliedBytesMax,
-                requestNanosMax);
+                requestTimeoutNanos);
     }
 
     /// A copy with another default for how long to wait for an answer.

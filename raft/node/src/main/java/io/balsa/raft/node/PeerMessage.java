@@ -237,12 +237,12 @@ public sealed interface PeerMessage {
     /// @param firstIndex the first entry covered by `entries`; after `lastIndex` if there is none
     /// @param entries a digest of the entries from there to `lastIndex`
     /// @param state the digest of the state machine after `lastIndex`
-    /// @param isAnswer is this the answer to another member's digest that it contradicts? Then it
+    /// @param isResponse is this the answer to another member's digest that it contradicts? Then it
     ///   gets no answer itself
     record AppliedDigest(
-            long firstIndex, long lastIndex, long entries, StateDigest state, boolean isAnswer)
+            long firstIndex, long lastIndex, long entries, StateDigest state, boolean isResponse)
             implements PeerMessage {
-        public AppliedDigest asAnswer() {
+        public AppliedDigest asResponse() {
             return new AppliedDigest(firstIndex, lastIndex, entries, state, true);
         }
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// A running member of a group. Programs use it to propose commands and to read.
 ///
 /// Every member accepts proposals and reads, and forwards to the leader what only the leader can
-/// decide. Answers are futures, and each completes in time ([NodeLimits#requestNanosMax]).
+/// decide. Answers are futures, and each completes in time ([NodeLimits#requestTimeoutNanos]).
 /// Callbacks on these futures run on the thread that applies commands. If a callback takes long or
 /// waits (`join`), all commands and reads of this member wait, too. So use another thread for that
 /// (`thenApplyAsync`). The log warns when it happens.

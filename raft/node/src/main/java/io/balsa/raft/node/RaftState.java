@@ -101,7 +101,7 @@ public record RaftState(
     }
 
     /// Is it the same as `other`, apart from times?
-    public boolean isLike(RaftState other) {
+    public boolean equalsIgnoringTime(RaftState other) {
         return equals(other.at(appliedIndex(), leaderContactAgeNanos))
                 && appliedIndex() == other.appliedIndex();
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 ///
 /// @param term only the leader of this term may accept the commands; 0 for any term
 /// @param patienceNanos how long to wait for the answer; 0 for the default,
-///   [NodeLimits#requestNanosMax()]
+///   [NodeLimits#requestTimeoutNanos()]
 /// @param isUncopied are the commands used without a copy?
 /// @param reader runs the question of a read if the state machine is idle; null for none
 public record RequestOptions(

@@ -11,7 +11,7 @@ import java.time.Duration;
 /// after a lost connection with everything that had arrived, after a restart with what is on its
 /// disk. Until then, the leader keeps that snapshot and the log after it.
 ///
-/// The transfer starts again with the newest snapshot in three cases: after `triesMax *
+/// The transfer starts again with the newest snapshot in three cases: after `attemptsMax *
 /// chunkTimeoutNanos` without an answer, when the log after its snapshot was purged on request
 /// ([Trigger#purge]), and when a new term begins. Data that has arrived is kept if the newest
 /// snapshot has the same [io.balsa.raft.log.snapshot.SnapshotId].
@@ -21,7 +21,8 @@ import java.time.Duration;
 /// @param bytesPerSecondMax the most bytes per second to all members together
 /// @param chunkTimeoutNanos how long to wait for an answer before asking the receiver for its
 ///   position; not a limit for the whole transfer
-/// @param triesMax after this many questions in a row without an answer, the transfer is given up
+/// @param attemptsMax after this many questions in a row without an answer, the transfer is given
+///   up
 /// @param transfersMax how many members get a snapshot at the same time; those that do not answer
 ///   are not counted
 public record SnapshotTransferLimits(
@@ -29,7 +30,7 @@ public record SnapshotTransferLimits(
         int windowBytes,
         long bytesPerSecondMax,
         long chunkTimeoutNanos,
-        int triesMax,
+        int attemptsMax,
         int transfersMax) {
     public static final SnapshotTransferLimits DEFAULT =
             new SnapshotTransferLimits(256 << 10, 2 << 20, 64L << 20, 1_000_000_000L, 120, 2);
@@ -39,7 +40,7 @@ public record SnapshotTransferLimits(
                 || windowBytes < chunkBytes
                 || bytesPerSecondMax <= 0
                 || chunkTimeoutNanos <= 0
-                || triesMax <= 0
+                || attemptsMax <= 0
                 || transfersMax <= 0) {
             throw new IllegalArgumentException(
                     "every limit must be positive, and a window hold a chunk at least");
@@ -49,19 +50,24 @@ public record SnapshotTransferLimits(
     /// A copy with another size of a message.
     public SnapshotTransferLimits withChunkBytes(int bytes) {
         return new SnapshotTransferLimits(
-                bytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, transfersMax);
+                bytes,
+                windowBytes,
+                bytesPerSecondMax,
+                chunkTimeoutNanos,
+                attemptsMax,
+                transfersMax);
     }
 
     /// A copy with another limit for bytes in flight.
     public SnapshotTransferLimits withWindowBytes(int bytes) {
         return new SnapshotTransferLimits(
-                chunkBytes, bytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, transfersMax);
+                chunkBytes, bytes, bytesPerSecondMax, chunkTimeoutNanos, attemptsMax, transfersMax);
     }
 
     /// A copy with another limit for bytes per second.
     public SnapshotTransferLimits withBytesPerSecondMax(long bytes) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytes, chunkTimeoutNanos, triesMax, transfersMax);
+                chunkBytes, windowBytes, bytes, chunkTimeoutNanos, attemptsMax, transfersMax);
     }
 
     /// A copy with another time to wait for an answer.
@@ -71,7 +77,7 @@ public record SnapshotTransferLimits(
                 windowBytes,
                 bytesPerSecondMax,
                 Nanos.of(patience),
-                triesMax,
+                attemptsMax,
                 transfersMax);
     }
 
@@ -84,6 +90,11 @@ public record SnapshotTransferLimits(
     /// A copy with another number of members served at the same time.
     public SnapshotTransferLimits withTransfersMax(int members) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, triesMax, members);
+                chunkBytes,
+                windowBytes,
+                bytesPerSecondMax,
+                chunkTimeoutNanos,
+                attemptsMax,
+                members);
     }
 }

@@ -100,7 +100,7 @@ class DirectReadsTest {
             var read = alone.node(1).read(Consistency.LOCAL, () -> "read", here);
             assertThat(tasks).hasSize(1);
 
-            runtime.pass(2 * NodeLimits.DEFAULT.requestNanosMax());
+            runtime.pass(2 * NodeLimits.DEFAULT.requestTimeoutNanos());
 
             assertThat(read.exceptionNow()).isInstanceOf(RaftException.TimedOut.class);
         }

@@ -212,7 +212,7 @@ class DivergenceTest {
                                 digest.lastIndex(),
                                 digest.entries() + 1,
                                 digest.state(),
-                                digest.isAnswer())
+                                digest.isResponse())
                         : message);
 
         propose("a");

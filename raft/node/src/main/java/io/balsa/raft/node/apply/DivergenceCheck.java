@@ -129,8 +129,8 @@ public final class DivergenceCheck {
             return;
         }
         var own = checkpoint.own();
-        if (!theirs.isAnswer()) {
-            link.send(from, own.asAnswer());
+        if (!theirs.isResponse()) {
+            link.send(from, own.asResponse());
         }
         var isNews = divergedFrom.add(from);
         counterRecorder.count(RaftCounter.DIVERGENCES);

@@ -204,7 +204,9 @@ public final class RequestAdmission<R> {
 
     private long expiry(RequestOptions options) {
         var patience =
-                options.patienceNanos() == 0 ? limits.requestNanosMax() : options.patienceNanos();
+                options.patienceNanos() == 0
+                        ? limits.requestTimeoutNanos()
+                        : options.patienceNanos();
         return patience == Long.MAX_VALUE ? patience : Nanos.after(runningMember.now(), patience);
     }
 }

@@ -87,7 +87,7 @@ public final class StateListeners {
 
                     @Override
                     public void see(RaftState state) {
-                        if (seen == null || !state.isLike(seen)) {
+                        if (seen == null || !state.equalsIgnoringTime(seen)) {
                             seen = state;
                             listener.accept(state);
                         }

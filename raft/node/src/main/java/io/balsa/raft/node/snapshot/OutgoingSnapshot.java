@@ -114,7 +114,7 @@ final class OutgoingSnapshot implements AutoCloseable {
             isKnown = false;
             isSilent = true;
         }
-        return tries < limits.triesMax();
+        return tries < limits.attemptsMax();
     }
 
     private boolean isWaiting() {

@@ -43,7 +43,8 @@ class SnapshotOutageTest {
     @Test
     void goesOnWithTheSameSnapshotAlthoughThereIsANewerOneByThen() {
         var sender =
-                new LoneSender(LIMITS.withAttemptsMax(SnapshotTransferLimits.DEFAULT.triesMax()));
+                new LoneSender(
+                        LIMITS.withAttemptsMax(SnapshotTransferLimits.DEFAULT.attemptsMax()));
         var id = sender.newest();
         sender.begin(TWO);
         sender.run();
@@ -66,7 +67,7 @@ class SnapshotOutageTest {
         sender.run();
         sender.acknowledge(TWO, 4_000, Outcome.RECEIVED);
         sender.takeSnapshot(LATER);
-        passInSilence(sender, LIMITS.triesMax());
+        passInSilence(sender, LIMITS.attemptsMax());
         assertThat(sender.reports()).containsExactly(new Event.SnapshotFailed(TWO));
 
         sender.begin(TWO);

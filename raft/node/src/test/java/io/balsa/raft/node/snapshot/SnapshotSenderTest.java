@@ -94,7 +94,7 @@ class SnapshotSenderTest {
         }
         assertThat(sender.reports()).isEmpty();
 
-        for (var tries = 1; tries <= LIMITS.triesMax(); tries++) {
+        for (var tries = 1; tries <= LIMITS.attemptsMax(); tries++) {
             assertThat(sender.reports()).isEmpty();
             sender.pass(SECOND);
         }

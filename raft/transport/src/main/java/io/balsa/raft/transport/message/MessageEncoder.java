@@ -73,7 +73,7 @@ public final class MessageEncoder {
                 .setEntries(digest.entries())
                 .setStateFormat(digest.state().format())
                 .setState(digest.state().value())
-                .setResponse(digest.isAnswer());
+                .setResponse(digest.isResponse());
     }
 
     private void add(Envelope.Builder envelope, Message message, List<Entry> entries) {
