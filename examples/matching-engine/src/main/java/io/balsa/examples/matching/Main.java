@@ -45,7 +45,7 @@ public final class Main implements Callable<Integer> {
             names = "--initial-members",
             paramLabel = "ID=HOST:PORT,…",
             description = "The first members, this one among them, by their Raft addresses.")
-    private @Nullable String founders;
+    private @Nullable String initialMembers;
 
     @Option(
             names = "--data-dir",
@@ -87,7 +87,9 @@ public final class Main implements Callable<Integer> {
                 MemberId.of(id),
                 new InetSocketAddress(http.host(), http.port()),
                 raft,
-                founders == null ? MemberAddresses.NONE : MemberAddresses.parse(founders),
+                initialMembers == null
+                        ? MemberAddresses.NONE
+                        : MemberAddresses.parse(initialMembers),
                 data == null ? Path.of("matching-" + id) : data,
                 snapshotEntries,
                 checksContracts);

@@ -24,8 +24,8 @@ public final class MatchingEngine implements AutoCloseable {
     ///
     /// @param http the address for clients
     /// @param raft the address for other members
-    /// @param founders the first members, including this one; empty for a member that is added
-    ///   later, or that creates a group with `/init`
+    /// @param initialMembers the first members, including this one; empty for a member that is
+    ///   added later, or that creates a group with `/init`
     /// @param data the folder for its data
     /// @param snapshotEntries the number of applied entries between snapshots
     /// @param isChecked whether it checks its log, snapshots and state machine at run time
@@ -33,7 +33,7 @@ public final class MatchingEngine implements AutoCloseable {
             MemberId id,
             InetSocketAddress http,
             PeerAddress raft,
-            MemberAddresses founders,
+            MemberAddresses initialMembers,
             Path data,
             long snapshotEntries,
             boolean isChecked) {}

@@ -50,7 +50,7 @@ final class Cluster implements AutoCloseable {
         start(id, MemberAddresses.NONE);
     }
 
-    private void start(int id, MemberAddresses founders) throws IOException {
+    private void start(int id, MemberAddresses initialMembers) throws IOException {
         var http = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var data = folder.resolve("member-" + id);
         var self = MemberId.of(id);
@@ -61,7 +61,7 @@ final class Cluster implements AutoCloseable {
                                 self,
                                 http,
                                 raftAddress(id),
-                                founders,
+                                initialMembers,
                                 data,
                                 SNAPSHOT_ENTRIES,
                                 true)));

@@ -43,7 +43,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Configures a member, then starts it. Required are [#id], [#dataDirectory] or a [#log], and an
-/// address: [#founders], [#listen] or a [#transport]. Everything else has a default.
+/// address: [#initialMembers], [#listen] or a [#transport]. Everything else has a default.
 ///
 /// @param <R> what applying a command results in
 public final class RaftMemberBuilder<R> {
@@ -61,7 +61,7 @@ public final class RaftMemberBuilder<R> {
     private @Nullable MemberId id;
     private GroupId group = GroupId.FIRST;
     private ClusterName cluster = new ClusterName("balsa");
-    private MemberAddresses founders = MemberAddresses.NONE;
+    private MemberAddresses initialMembers = MemberAddresses.NONE;
     private MemberAddresses contacts = MemberAddresses.NONE;
     private @Nullable PeerAddress listen;
     private @Nullable Path folder;
@@ -109,13 +109,13 @@ public final class RaftMemberBuilder<R> {
     /// The first members of the group, including this one, as `1=host:port,2=host:port`. Use the
     /// same on all of them, at every start. Once the group exists, its log decides who belongs to
     /// it.
-    public RaftMemberBuilder<R> founders(String members) {
-        return founders(MemberAddresses.parse(members));
+    public RaftMemberBuilder<R> initialMembers(String members) {
+        return initialMembers(MemberAddresses.parse(members));
     }
 
     /// The first members of the group, including this one.
-    public RaftMemberBuilder<R> founders(MemberAddresses members) {
-        founders = members;
+    public RaftMemberBuilder<R> initialMembers(MemberAddresses members) {
+        initialMembers = members;
         return this;
     }
 
@@ -255,7 +255,7 @@ public final class RaftMemberBuilder<R> {
     private RaftMember<R> start(MemberId self, OpenResources parts) throws IOException {
         var stores = openStores(self, parts);
         var own = transport == null ? parts.add(openTransport(self)) : null;
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         runtime != null ? runtime : threads(self, own),
                         stores.log(),
@@ -263,7 +263,7 @@ public final class RaftMemberBuilder<R> {
                         transport != null ? transport : require(own, "a transport"),
                         new SplittableRandom(),
                         Observer.NONE);
-        var bootstrap = founders.addresses().isEmpty() ? null : founders.voters();
+        var bootstrap = initialMembers.addresses().isEmpty() ? null : initialMembers.voters();
         var setup =
                 new RaftSetup<>(
                         self,
@@ -274,7 +274,7 @@ public final class RaftMemberBuilder<R> {
                         options,
                         snapshotOptions,
                         bootstrap,
-                        world,
+                        environment,
                         machine);
         var node = RaftNode.start(isChecked ? setup.checked() : setup);
         stores.release(parts);
@@ -305,7 +305,7 @@ public final class RaftMemberBuilder<R> {
 
     /// Are there other members that can replace damaged data?
     private boolean hasOthers(MemberId self) {
-        return Stream.of(founders, contacts)
+        return Stream.of(initialMembers, contacts)
                 .flatMap(members -> members.addresses().keySet().stream())
                 .anyMatch(member -> !member.equals(self));
     }
@@ -324,7 +324,7 @@ public final class RaftMemberBuilder<R> {
                 new TcpProtocol(),
                 new Identity(cluster.id(), self),
                 listen,
-                contacts.or(founders).addresses(),
+                contacts.or(initialMembers).addresses(),
                 options);
     }
 
@@ -335,7 +335,7 @@ public final class RaftMemberBuilder<R> {
 
     /// The address to listen at, with `port` if that is known already.
     private PeerAddress address(MemberId self, @Nullable Integer port) {
-        var told = listen != null ? listen : founders.addresses().get(self);
+        var told = listen != null ? listen : initialMembers.addresses().get(self);
         var address = require(told, "an address: its own among the founders, or listen");
         return port == null ? address : new PeerAddress(address.host(), port);
     }

@@ -47,13 +47,13 @@ class LeaseReadsOverSocketsTest {
     void startThreeVotersAndALearner() throws IOException {
         var addresses = MemberAddresses.parse(FreePorts.members(4)).texts();
         var learner = requireNonNull(addresses.get(MemberId.of(LEARNER)));
-        var founders =
+        var initialMembers =
                 addresses.entrySet().stream()
                         .filter(entry -> entry.getKey().value() != LEARNER)
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(","));
         for (var id = LEARNER - 1; id >= 1; id--) { // The first founds the group.
-            members.put(id, member(id).initialMembers(founders).start());
+            members.put(id, member(id).initialMembers(initialMembers).start());
         }
         members.put(LEARNER, member(LEARNER).listen(learner).start());
         var leader = leaderOfAll();

@@ -36,12 +36,12 @@ class MovedMemberTest {
     private final SortedMap<MemberId, RaftMember<Integer>> members = new TreeMap<>();
     private final SortedMap<MemberId, CommandSet> machines = new TreeMap<>();
     private final List<String> written = new ArrayList<>();
-    private MemberAddresses founders = MemberAddresses.NONE;
+    private MemberAddresses initialMembers = MemberAddresses.NONE;
 
     @BeforeEach
     void startThreeMembers() throws IOException {
-        founders = MemberAddresses.parse(FreePorts.members(3));
-        for (var id : founders.addresses().keySet()) {
+        initialMembers = MemberAddresses.parse(FreePorts.members(3));
+        for (var id : initialMembers.addresses().keySet()) {
             members.put(id, member(id).start());
         }
         write("before");
@@ -57,14 +57,15 @@ class MovedMemberTest {
         machines.put(id, machine);
         return RaftMember.of(machine)
                 .id(id.value())
-                .initialMembers(founders)
+                .initialMembers(initialMembers)
                 .dataDirectory(folder.resolve("m" + id))
                 .checked();
     }
 
     @Test
     void areReachedWhereTheLogSaysFromThenOn() throws IOException {
-        for (var id : founders.addresses().keySet()) { // One of them leads when its turn comes.
+        for (var id :
+                initialMembers.addresses().keySet()) { // One of them leads when its turn comes.
             var address = move(id);
             write("without member " + id);
 
@@ -76,7 +77,7 @@ class MovedMemberTest {
             assertSeen(id);
             assertThat(node(id).state().membership().addresses()).containsEntry(id, address);
         }
-        for (var id : founders.addresses().keySet()) {
+        for (var id : initialMembers.addresses().keySet()) {
             assertSeen(id);
         }
     }

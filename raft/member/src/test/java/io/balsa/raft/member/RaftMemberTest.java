@@ -55,9 +55,9 @@ class RaftMemberTest {
 
     @Test
     void replicatesOverSocketsAndComesBackFromItsDisk() throws Exception {
-        var founders = FreePorts.members(3);
+        var initialMembers = FreePorts.members(3);
         for (var id = 3; id >= 1; id--) { // The first founds the group.
-            start(id, founders);
+            start(id, initialMembers);
         }
         write(1, "a");
         write(2, "b");
@@ -65,33 +65,33 @@ class RaftMemberTest {
 
         stop(2);
         write(3, "c");
-        start(2, founders);
+        start(2, initialMembers);
 
         write(2, "d");
         assertThat(words(2)).containsExactly("a", "b", "c", "d");
         assertThat(words(1)).containsExactly("a", "b", "c", "d");
-        assertThat(member(1).address()).isEqualTo(address(founders, 1));
+        assertThat(member(1).address()).isEqualTo(address(initialMembers, 1));
     }
 
     @Test
     void membersThatProveWhoTheyAreLeaveOthersOutside() throws Exception {
-        var founders = FreePorts.members(3);
+        var initialMembers = FreePorts.members(3);
         try (var credentials = credentials()) {
             var proving = TransportOptions.DEFAULT.with(credentials);
             for (var id = 3; id >= 1; id--) {
-                members.put(id, builder(id, founders).transportOptions(proving).start());
+                members.put(id, builder(id, initialMembers).transportOptions(proving).start());
             }
             write(1, "a");
             awaitAll(member(1).node().state().appliedIndex());
 
             stop(3);
-            start(3, founders);
+            start(3, initialMembers);
             write(2, "b");
 
             var leader = member(3).node().await().leader(Duration.ofSeconds(3));
             assertThatThrownBy(leader::join).hasCauseInstanceOf(RaftException.class);
             stop(3);
-            members.put(3, builder(3, founders).transportOptions(proving).start());
+            members.put(3, builder(3, initialMembers).transportOptions(proving).start());
             write(3, "c");
             assertThat(words(3)).containsExactly("a", "b", "c");
             members.values().forEach(RaftMember::close);
@@ -100,11 +100,11 @@ class RaftMemberTest {
 
     @Test
     void leavesNothingOpenWhenItCannotStart() throws IOException {
-        var founders = FreePorts.members(1);
-        start(1, founders);
+        var initialMembers = FreePorts.members(1);
+        start(1, initialMembers);
 
-        var sameFolder = builder(1, founders);
-        var samePort = RaftMember.of(new CommandSet()).id(1).initialMembers(founders);
+        var sameFolder = builder(1, initialMembers);
+        var samePort = RaftMember.of(new CommandSet()).id(1).initialMembers(initialMembers);
 
         assertThatThrownBy(sameFolder::start)
                 .isInstanceOf(IOException.class)
@@ -118,27 +118,27 @@ class RaftMemberTest {
 
     @Test
     void aStartThatFailsClaimsNoFolder() throws Exception {
-        var founders = FreePorts.members(1);
-        var stranger = builder(9, founders).dataDirectory(folder.resolve("m1"));
+        var initialMembers = FreePorts.members(1);
+        var stranger = builder(9, initialMembers).dataDirectory(folder.resolve("m1"));
 
         assertThatThrownBy(stranger::start).hasMessageContaining("an address");
-        start(1, founders);
+        start(1, initialMembers);
         write(1, "a");
         stop(1);
         assertThatThrownBy(stranger::start).hasMessageContaining("belongs to member 1");
 
-        start(1, founders);
+        start(1, initialMembers);
         write(1, "b");
         assertThat(words(1)).containsExactly("a", "b");
     }
 
     @Test
     void refusesTheFolderOfAnotherCluster() throws IOException {
-        var founders = FreePorts.members(1);
-        start(1, founders);
+        var initialMembers = FreePorts.members(1);
+        start(1, initialMembers);
         stop(1);
 
-        assertThatThrownBy(builder(1, founders).cluster("another")::start)
+        assertThatThrownBy(builder(1, initialMembers).cluster("another")::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cluster");
     }
@@ -158,9 +158,10 @@ class RaftMemberTest {
     @Test
     void takesInAMemberThatWasToldNobodysAddress() throws Exception {
         var addresses = MemberAddresses.parse(FreePorts.members(3)).texts();
-        var founders = "1=%s,2=%s".formatted(addresses.get(ONE), addresses.get(MemberId.of(2)));
-        start(1, founders);
-        start(2, founders);
+        var initialMembers =
+                "1=%s,2=%s".formatted(addresses.get(ONE), addresses.get(MemberId.of(2)));
+        start(1, initialMembers);
+        start(2, initialMembers);
         write(1, "a");
         var newcomer = requireNonNull(addresses.get(MemberId.of(3)));
         members.put(3, newMember(3).listen(newcomer).start());
@@ -222,12 +223,12 @@ class RaftMemberTest {
 
     // ---- Members ----
 
-    private void start(int id, String founders) throws IOException {
-        members.put(id, builder(id, founders).start());
+    private void start(int id, String initialMembers) throws IOException {
+        members.put(id, builder(id, initialMembers).start());
     }
 
-    private RaftMemberBuilder<Integer> builder(int id, String founders) {
-        return newMember(id).initialMembers(founders);
+    private RaftMemberBuilder<Integer> builder(int id, String initialMembers) {
+        return newMember(id).initialMembers(initialMembers);
     }
 
     private Credentials credentials() throws IOException, TlsException {

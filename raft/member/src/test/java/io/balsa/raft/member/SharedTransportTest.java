@@ -38,12 +38,12 @@ class SharedTransportTest {
 
     private final List<Transport> transports = new ArrayList<>();
     private final List<RaftMember<Integer>> members = new ArrayList<>();
-    private String founders = "";
+    private String initialMembers = "";
 
     @BeforeEach
     void openTransports() throws IOException {
-        founders = FreePorts.members(2);
-        var addresses = MemberAddresses.parse(founders).addresses();
+        initialMembers = FreePorts.members(2);
+        var addresses = MemberAddresses.parse(initialMembers).addresses();
         for (var member : addresses.entrySet()) {
             transports.add(
                     SocketTransport.open(
@@ -97,7 +97,7 @@ class SharedTransportTest {
         return RaftMember.of(new CommandSet())
                 .id(1)
                 .group(group)
-                .initialMembers(founders)
+                .initialMembers(initialMembers)
                 .dataDirectory(folder)
                 .transport(transports.getFirst());
     }
@@ -119,7 +119,7 @@ class SharedTransportTest {
         return RaftMember.of(machine)
                 .id(id)
                 .group(group)
-                .initialMembers(founders)
+                .initialMembers(initialMembers)
                 .log(new MemoryLog())
                 .transport(transports.get(id - 1));
     }

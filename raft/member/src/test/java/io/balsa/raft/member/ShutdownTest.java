@@ -32,12 +32,12 @@ class ShutdownTest {
 
     @BeforeEach
     void startThree() throws IOException {
-        var founders = FreePorts.members(3);
+        var initialMembers = FreePorts.members(3);
         for (var id = 3; id >= 1; id--) { // The first founds the group.
             members.add(
                     RaftMember.of(new CommandSet())
                             .id(id)
-                            .initialMembers(founders)
+                            .initialMembers(initialMembers)
                             .dataDirectory(folder.resolve("m" + id))
                             .checked()
                             .start());

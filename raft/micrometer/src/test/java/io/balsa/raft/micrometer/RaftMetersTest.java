@@ -50,7 +50,7 @@ class RaftMetersTest {
     @AutoClose private final RaftMeters meters = new RaftMeters(node, Tags.of("group", "orders"));
 
     private RaftNode<Integer> start(MemberId member, @Nullable Membership bootstrap) {
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + member),
                         new MemoryLog(),
@@ -59,7 +59,7 @@ class RaftMetersTest {
                         Observer.NONE);
         var setup =
                 RaftSetup.<Integer>of(
-                        member, TIMING, bootstrap, world, (_, command) -> command.limit());
+                        member, TIMING, bootstrap, environment, (_, command) -> command.limit());
         return RaftNode.start(setup.withNodeLimits(NodeLimits.DEFAULT.withCommandBytesMax(100)));
     }
 

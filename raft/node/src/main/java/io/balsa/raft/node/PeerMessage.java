@@ -147,7 +147,7 @@ public sealed interface PeerMessage {
         record Done(MembershipEntry membership) implements ChangeOutcome {}
 
         /// It was refused, or its outcome is unknown: the reason says which.
-        record Refused(ChangeRejection reason) implements ChangeOutcome {}
+        record Rejected(ChangeRejection reason) implements ChangeOutcome {}
     }
 
     /// A part of a snapshot from the leader of `term`. It identifies the snapshot, because the
@@ -227,7 +227,7 @@ public sealed interface PeerMessage {
             /// The receiver has the whole snapshot, or a newer one.
             COMPLETE,
             /// The receiver has no space, or accepts no snapshots.
-            REFUSED
+            REJECTED
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 /// @param snapshots when it takes snapshots, and how it sends them
 /// @param bootstrap the first membership of a new group, given to one of its members; null on the
 ///   others. Ignored if the member already belongs to a group
-/// @param world its disk, network and threads; closed with the member
+/// @param environment its disk, network and threads; closed with the member
 /// @param machine the state machine to replicate
 public record RaftSetup<R>(
         MemberId member,
@@ -33,7 +33,7 @@ public record RaftSetup<R>(
         RaftOptions options,
         SnapshotOptions snapshots,
         @Nullable Membership bootstrap,
-        World world,
+        Environment environment,
         StateMachine<R> machine) {
 
     /// The disk, the network and the threads of a member. The simulator replaces these.
@@ -43,7 +43,7 @@ public record RaftSetup<R>(
     ///   which keeps its whole log
     /// @param transport shared by all groups in the process
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
-    public record World(
+    public record Environment(
             NodeRuntime runtime,
             LogStore store,
             @Nullable SnapshotStore snapshots,
@@ -51,7 +51,7 @@ public record RaftSetup<R>(
             RandomGenerator random,
             Observer observer) {
         /// A world without snapshots.
-        public World(
+        public Environment(
                 NodeRuntime runtime,
                 LogStore store,
                 Transport transport,
@@ -60,12 +60,12 @@ public record RaftSetup<R>(
             this(runtime, store, null, transport, random, observer);
         }
 
-        private World on(NodeRuntime runtime) {
-            return new World(runtime, store, snapshots, transport, random, observer);
+        private Environment on(NodeRuntime runtime) {
+            return new Environment(runtime, store, snapshots, transport, random, observer);
         }
 
-        private World checked() {
-            return new World(
+        private Environment checked() {
+            return new Environment(
                     runtime,
                     new CheckedLogStore(store),
                     snapshots == null ? null : new CheckedSnapshotStore(snapshots),
@@ -80,7 +80,7 @@ public record RaftSetup<R>(
             MemberId member,
             Timing timing,
             @Nullable Membership bootstrap,
-            World world,
+            Environment environment,
             StateMachine<R> machine) {
         return new RaftSetup<>(
                 member,
@@ -89,7 +89,7 @@ public record RaftSetup<R>(
                 Limits.DEFAULT,
                 NodeLimits.DEFAULT,
                 bootstrap,
-                world,
+                environment,
                 machine);
     }
 
@@ -101,7 +101,7 @@ public record RaftSetup<R>(
             Limits limits,
             NodeLimits nodeLimits,
             @Nullable Membership bootstrap,
-            World world,
+            Environment environment,
             StateMachine<R> machine) {
         this(
                 member,
@@ -112,23 +112,23 @@ public record RaftSetup<R>(
                 RaftOptions.DEFAULT,
                 SnapshotOptions.DEFAULT,
                 bootstrap,
-                world,
+                environment,
                 machine);
     }
 
     /// A copy with other options.
     public RaftSetup<R> withOptions(RaftOptions options) {
-        return with(nodeLimits, options, snapshots, world, machine);
+        return with(nodeLimits, options, snapshots, environment, machine);
     }
 
     /// A copy with other limits.
     public RaftSetup<R> withNodeLimits(NodeLimits limits) {
-        return with(limits, options, snapshots, world, machine);
+        return with(limits, options, snapshots, environment, machine);
     }
 
     /// A copy with other options for snapshots.
     public RaftSetup<R> withSnapshots(SnapshotOptions snapshots) {
-        return with(nodeLimits, options, snapshots, world, machine);
+        return with(nodeLimits, options, snapshots, environment, machine);
     }
 
     /// A copy that checks the contracts of log, snapshots and state machine at run time, on both
@@ -142,20 +142,20 @@ public record RaftSetup<R>(
                 nodeLimits,
                 options,
                 snapshots,
-                world.checked(),
+                environment.checked(),
                 new CheckedStateMachine<>(machine));
     }
 
     /// A copy with another runtime.
     public RaftSetup<R> on(NodeRuntime runtime) {
-        return with(nodeLimits, options, snapshots, world.on(runtime), machine);
+        return with(nodeLimits, options, snapshots, environment.on(runtime), machine);
     }
 
     private RaftSetup<R> with(
             NodeLimits nodeLimits,
             RaftOptions options,
             SnapshotOptions snapshots,
-            World world,
+            Environment environment,
             StateMachine<R> machine) {
         return new RaftSetup<>(
                 member,
@@ -166,7 +166,7 @@ public record RaftSetup<R>(
                 options,
                 snapshots,
                 bootstrap,
-                world,
+                environment,
                 machine);
     }
 }

@@ -103,8 +103,9 @@ class BlockingCallbacksTest {
     void theLogNamesWhatKeepsTheMemberFromApplyingAndDoesNotRepeatIt() throws Exception {
         var mayGoOn = new CompletableFuture<Integer>();
         StateMachine<Integer> machine = (_, _) -> mayGoOn.join();
-        var world = new ManualRuntime().world(new MemoryLog());
-        var setup = RaftSetup.of(MemberId.of(1), ManualClockGroup.TIMING, null, world, machine);
+        var environment = new ManualRuntime().environment(new MemoryLog());
+        var setup =
+                RaftSetup.of(MemberId.of(1), ManualClockGroup.TIMING, null, environment, machine);
         var applier = new Applier<>(setup, RestoredState.of(setup).state(), null, _ -> {});
         var watch = new ApplyMonitor(MemberId.of(1), applier, lines);
         watch.look(0);

@@ -81,7 +81,7 @@ class DivergenceTest {
     private void start(int size, StateMachine<Integer> machineOfTheLast) {
         for (var id = size; id >= 1; id--) {
             var member = MemberId.of(id);
-            var world =
+            var environment =
                     new RaftSetup.Environment(
                             new ThreadRuntime("member-" + id),
                             id == size ? logOfTheLast : new MemoryLog(),
@@ -93,7 +93,8 @@ class DivergenceTest {
             nodes.put(
                     member,
                     RaftNode.start(
-                            RaftSetup.of(member, TIMING, bootstrap, world, machine).checked()));
+                            RaftSetup.of(member, TIMING, bootstrap, environment, machine)
+                                    .checked()));
         }
         node(1).await()
                 .until("a group that counts", RaftState::allVotersProven, LocalGroup.LONG)

@@ -74,7 +74,7 @@ final class DurableGroup implements AutoCloseable {
         var disk = FileDisk.open(folder.resolve("member-" + id));
         var machine = new Words();
         machines.put(member, machine);
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + id),
                         SegmentedLog.open(disk, SEGMENT_BYTES),
@@ -85,7 +85,7 @@ final class DurableGroup implements AutoCloseable {
         var bootstrap = id == 1 ? LocalGroup.voters(size) : null;
         var node =
                 RaftNode.start(
-                        RaftSetup.of(member, TIMING, bootstrap, world, machine)
+                        RaftSetup.of(member, TIMING, bootstrap, environment, machine)
                                 .withOptions(OPTIONS)
                                 .withSnapshots(snapshots)
                                 .checked());

@@ -98,7 +98,7 @@ public final class LocalGroup implements AutoCloseable {
         var id = MemberId.of(member);
         var log = new ArrayList<String>();
         applied.put(id, log);
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         runtime,
                         logs.apply(id),
@@ -111,7 +111,7 @@ public final class LocalGroup implements AutoCloseable {
                     return log.size();
                 };
         var setup =
-                RaftSetup.of(id, TIMING, bootstrap, world, machine)
+                RaftSetup.of(id, TIMING, bootstrap, environment, machine)
                         .withNodeLimits(limits)
                         .checked();
         var node = RaftNode.start(setup);

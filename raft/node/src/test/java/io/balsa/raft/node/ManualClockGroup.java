@@ -51,7 +51,7 @@ public final class ManualClockGroup implements AutoCloseable {
     private void start(int id, @Nullable Membership bootstrap) {
         var applied = new ArrayList<String>();
         words.put(id, applied);
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         runtime,
                         new MemoryLog(),
@@ -66,7 +66,7 @@ public final class ManualClockGroup implements AutoCloseable {
         nodes.put(
                 id,
                 RaftNode.start(
-                        RaftSetup.of(MemberId.of(id), TIMING, bootstrap, world, machine)
+                        RaftSetup.of(MemberId.of(id), TIMING, bootstrap, environment, machine)
                                 .withOptions(OPTIONS)
                                 .checked()));
     }

@@ -35,7 +35,7 @@ public final class ManualRuntime implements NodeRuntime {
     }
 
     /// A world on this runtime, with nobody else in it.
-    public RaftSetup.Environment world(LogStore store) {
+    public RaftSetup.Environment environment(LogStore store) {
         var transport = new InProcessTransport().of(MemberId.of(1));
         return new RaftSetup.Environment(
                 this, store, transport, new SplittableRandom(1), Observer.NONE);

@@ -88,7 +88,7 @@ public final class MemberDisk {
         var member = MemberId.of(1);
         var log = openLog();
         var snapshots = openSnapshots();
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         runtime,
                         log,
@@ -98,7 +98,7 @@ public final class MemberDisk {
                         Observer.NONE);
         try {
             return RaftNode.start(
-                    RaftSetup.of(member, TIMING, null, world, machine)
+                    RaftSetup.of(member, TIMING, null, environment, machine)
                             .withOptions(OPTIONS)
                             .withSnapshots(SnapshotOptions.of(policy))
                             .checked());

@@ -66,7 +66,7 @@ class RaftNodeTest {
         stores.put(id, store);
         var log = new ArrayList<String>();
         applied.put(id, log);
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         new ThreadRuntime("member-" + id),
                         new CheckedLogStore(store),
@@ -74,7 +74,7 @@ class RaftNodeTest {
                         new SplittableRandom(id.value()),
                         Observer.NONE);
         var machine = new CheckedStateMachine<String>((_, command) -> apply(log, command));
-        nodes.put(id, RaftNode.start(RaftSetup.of(id, TIMING, bootstrap, world, machine)));
+        nodes.put(id, RaftNode.start(RaftSetup.of(id, TIMING, bootstrap, environment, machine)));
     }
 
     private static String apply(List<String> log, ByteBuffer command) {

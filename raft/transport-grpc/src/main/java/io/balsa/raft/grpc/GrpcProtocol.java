@@ -58,7 +58,7 @@ public final class GrpcProtocol implements TransportProtocol {
     }
 
     @Override
-    public Listening listen(
+    public Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException {
         var eventLoop = sockets.eventLoop();
@@ -94,7 +94,8 @@ public final class GrpcProtocol implements TransportProtocol {
     }
 
     @Override
-    public Dialled dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
+    public OutboundStream dial(
+            InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         return new OutboundCall(channel(address, sockets), sockets.eventLoop().loop());
     }
 
@@ -120,7 +121,7 @@ public final class GrpcProtocol implements TransportProtocol {
                 .build();
     }
 
-    private record Listener(Server server) implements Listening {
+    private record Listener(Server server) implements Acceptor {
         @Override
         public int port() {
             return server.getPort();

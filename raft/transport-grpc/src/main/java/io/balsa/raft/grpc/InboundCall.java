@@ -55,11 +55,11 @@ final class InboundCall extends ServerCall.Listener<byte[]> implements FrameStre
         return switch (closeReason) {
             case DONE -> Status.OK;
             case SILENT -> Status.DEADLINE_EXCEEDED;
-            case STRANGER -> Status.FAILED_PRECONDITION;
+            case HANDSHAKE_REJECTED -> Status.FAILED_PRECONDITION;
             case MALFORMED -> Status.INVALID_ARGUMENT;
-            case OVERSIZE, STUCK -> Status.RESOURCE_EXHAUSTED;
+            case OVERSIZE, NOT_READING -> Status.RESOURCE_EXHAUSTED;
             case REPLACED -> Status.ABORTED;
-            case LEAVING -> Status.UNAVAILABLE;
+            case SHUTTING_DOWN -> Status.UNAVAILABLE;
         };
     }
 

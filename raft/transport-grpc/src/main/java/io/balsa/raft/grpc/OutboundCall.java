@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.OutboundFrame;
-import io.balsa.raft.transport.protocol.TransportProtocol.Answers;
-import io.balsa.raft.transport.protocol.TransportProtocol.Dialled;
+import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
+import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
 import io.balsa.tls.TlsFailures;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
 /// A call to another member. Runs on the event loop only.
-final class OutboundCall extends ClientCall.Listener<byte[]> implements Dialled {
+final class OutboundCall extends ClientCall.Listener<byte[]> implements OutboundStream {
     private final ManagedChannel channel;
     private final ClientCall<OutboundFrame, byte[]> call;
     private final EventLoop loop;
-    private @Nullable Answers answers;
+    private @Nullable StreamListener answers;
     private boolean isClosed;
 
     OutboundCall(ManagedChannel channel, EventLoop loop) {
@@ -35,7 +35,7 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Dialled 
     }
 
     @Override
-    public void open(Answers answers) {
+    public void open(StreamListener answers) {
         this.answers = answers;
         call.start(this, new Metadata());
         call.request(1);
@@ -71,7 +71,7 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Dialled 
         confined(() -> owner().onClosed(reason(status)));
     }
 
-    private Answers owner() {
+    private StreamListener owner() {
         return requireNonNull(answers);
     }
 

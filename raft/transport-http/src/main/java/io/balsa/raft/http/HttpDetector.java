@@ -15,7 +15,7 @@ final class HttpDetector implements ProtocolDetector {
         }
         var first = heard.getByte(heard.readerIndex());
         return first >= 'A' && first <= 'Z'
-                ? new Verdict.Welcome()
+                ? new Verdict.Accepted()
                 : ConnectionPreface.HTTP.judge(heard);
     }
 }

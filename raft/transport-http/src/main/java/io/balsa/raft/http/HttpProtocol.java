@@ -33,7 +33,7 @@ public final class HttpProtocol implements TransportProtocol {
     }
 
     @Override
-    public Listening listen(
+    public Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException {
         var bytesMax = sockets.limits().frameBytesMax();
@@ -49,7 +49,8 @@ public final class HttpProtocol implements TransportProtocol {
     }
 
     @Override
-    public Dialled dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
+    public OutboundStream dial(
+            InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         return new OutboundRequests(address, traffic, sockets);
     }
 }

@@ -191,12 +191,12 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         return switch (closeReason) {
             case DONE -> HttpResponseStatus.OK;
             case SILENT -> HttpResponseStatus.REQUEST_TIMEOUT;
-            case STRANGER -> HttpResponseStatus.FORBIDDEN;
+            case HANDSHAKE_REJECTED -> HttpResponseStatus.FORBIDDEN;
             case MALFORMED -> HttpResponseStatus.BAD_REQUEST;
             case OVERSIZE -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
-            case STUCK -> HttpResponseStatus.TOO_MANY_REQUESTS;
+            case NOT_READING -> HttpResponseStatus.TOO_MANY_REQUESTS;
             case REPLACED -> HttpResponseStatus.CONFLICT;
-            case LEAVING -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+            case SHUTTING_DOWN -> HttpResponseStatus.SERVICE_UNAVAILABLE;
         };
     }
 

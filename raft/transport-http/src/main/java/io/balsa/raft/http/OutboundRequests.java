@@ -10,8 +10,8 @@ import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
-import io.balsa.raft.transport.protocol.TransportProtocol.Answers;
-import io.balsa.raft.transport.protocol.TransportProtocol.Dialled;
+import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
+import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -34,7 +34,7 @@ import java.net.InetSocketAddress;
 /// the answer to the one before. Answers come in order (RFC 9112 §9.3.2). Runs on the event loop
 /// only.
 final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpResponse>
-        implements Dialled, OutboundChannel.Speaker {
+        implements OutboundStream, OutboundChannel.FrameWriter {
     /// With frames of the usual size, as much as gRPC's window.
     private static final int REQUESTS_MAX = 16;
 
@@ -52,7 +52,7 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     }
 
     @Override
-    public void open(Answers answers) {
+    public void open(StreamListener answers) {
         connection.open(
                 answers, new HttpClientCodec(), new HttpObjectAggregator(ANSWER_BYTES_MAX), this);
     }

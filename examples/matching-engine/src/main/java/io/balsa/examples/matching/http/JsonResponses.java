@@ -54,7 +54,7 @@ final class JsonResponses {
             case Outcome.Stored(var value) -> written(id, object().put("value", value));
             case Outcome.Placed(var placement) -> written(id, placement(placement));
             case Outcome.Cancelled(var order) -> written(id, cancelled(order));
-            case Outcome.Refused(var reason) -> failure(409, reason);
+            case Outcome.Rejected(var reason) -> failure(409, reason);
         };
     }
 

@@ -28,7 +28,7 @@ public final class Exchange implements StateMachine<Outcome> {
         try {
             return apply(CommandFormat.decode(command));
         } catch (IllegalArgumentException malformed) {
-            return new Outcome.Refused("this is no command: " + malformed.getMessage());
+            return new Outcome.Rejected("this is no command: " + malformed.getMessage());
         }
     }
 
@@ -37,7 +37,7 @@ public final class Exchange implements StateMachine<Outcome> {
             case Command.Set set -> set(set);
             case Command.Place(var order) -> {
                 if (order.limit() != null && book.isFull()) {
-                    yield new Outcome.Refused(
+                    yield new Outcome.Rejected(
                             "the book is full: %d orders rest".formatted(book.size()));
                 }
                 yield new Outcome.Placed(book.place(order));
@@ -55,14 +55,14 @@ public final class Exchange implements StateMachine<Outcome> {
     private Outcome set(Command.Set set) {
         if (set.key().length() > ExchangeLimits.KEY_CHARACTERS_MAX
                 || set.value().length() > ExchangeLimits.VALUE_CHARACTERS_MAX) {
-            return new Outcome.Refused(
+            return new Outcome.Rejected(
                     "a key has at most %d characters, a value %d"
                             .formatted(
                                     ExchangeLimits.KEY_CHARACTERS_MAX,
                                     ExchangeLimits.VALUE_CHARACTERS_MAX));
         }
         if (values.size() >= ExchangeLimits.KEYS_MAX && !values.containsKey(set.key())) {
-            return new Outcome.Refused(
+            return new Outcome.Rejected(
                     "there are %d keys, and no more may be".formatted(values.size()));
         }
         values.put(set.key(), set.value());

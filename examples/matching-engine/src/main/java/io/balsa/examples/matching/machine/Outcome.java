@@ -21,5 +21,5 @@ public sealed interface Outcome {
     /// Nothing was changed.
     ///
     /// @param reason a text for people
-    record Refused(String reason) implements Outcome {}
+    record Rejected(String reason) implements Outcome {}
 }

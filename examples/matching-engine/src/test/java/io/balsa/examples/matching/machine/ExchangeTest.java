@@ -12,7 +12,7 @@ import io.balsa.examples.matching.book.Price;
 import io.balsa.examples.matching.book.Side;
 import io.balsa.examples.matching.machine.Outcome.Cancelled;
 import io.balsa.examples.matching.machine.Outcome.Placed;
-import io.balsa.examples.matching.machine.Outcome.Refused;
+import io.balsa.examples.matching.machine.Outcome.Rejected;
 import io.balsa.examples.matching.machine.Outcome.Stored;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.StateView;
@@ -74,8 +74,8 @@ class ExchangeTest {
         var key = "k".repeat(ExchangeLimits.KEY_CHARACTERS_MAX + 1);
         var value = "v".repeat(ExchangeLimits.VALUE_CHARACTERS_MAX + 1);
 
-        assertThat(apply(new Command.Set(key, ""))).isInstanceOf(Refused.class);
-        assertThat(apply(new Command.Set("", value))).isInstanceOf(Refused.class);
+        assertThat(apply(new Command.Set(key, ""))).isInstanceOf(Rejected.class);
+        assertThat(apply(new Command.Set("", value))).isInstanceOf(Rejected.class);
         assertThat(exchange.state().values()).isEmpty();
     }
 
@@ -92,7 +92,7 @@ class ExchangeTest {
             if (broken.hasRemaining() && broken.get(0) == 1) {
                 continue; // A text that ends earlier is a text.
             }
-            assertThat(exchange.apply(nextId(), broken)).isInstanceOf(Refused.class);
+            assertThat(exchange.apply(nextId(), broken)).isInstanceOf(Rejected.class);
         }
 
         assertThat(exchange.state()).isEqualTo(before);

@@ -102,10 +102,10 @@ public final class Applier<R> {
             PersistedState found,
             @Nullable SnapshotBuilder snapshots,
             Consumer<Throwable> onFailure) {
-        lane = setup.world().runtime().lane("apply", () -> direct.without(this::runAndTell));
-        state = new AppliedState<>(setup.machine(), setup.world().observer());
-        store = setup.world().store();
-        snapshotStore = setup.world().snapshots();
+        lane = setup.environment().runtime().lane("apply", () -> direct.without(this::runAndTell));
+        state = new AppliedState<>(setup.machine(), setup.environment().observer());
+        store = setup.environment().store();
+        snapshotStore = setup.environment().snapshots();
         this.snapshots = snapshots;
         this.onFailure = onFailure;
         var ahead = state.resume(found);

@@ -15,7 +15,7 @@ final class DiskMonitor {
 
     private final MemberId self;
     private final DiskWriter writer;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Logger log;
     private DiskState state = DiskState.WRITABLE;
 
@@ -25,15 +25,15 @@ final class DiskMonitor {
     private long since;
     private boolean isWaiting;
 
-    /// @param patienceNanos how long a write may take
-    DiskMonitor(MemberId self, DiskWriter writer, long patienceNanos) {
-        this(self, writer, patienceNanos, LOG);
+    /// @param timeoutNanos how long a write may take
+    DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos) {
+        this(self, writer, timeoutNanos, LOG);
     }
 
-    DiskMonitor(MemberId self, DiskWriter writer, long patienceNanos, Logger log) {
+    DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos, Logger log) {
         this.self = self;
         this.writer = writer;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
         this.log = log;
     }
 
@@ -59,7 +59,7 @@ final class DiskMonitor {
         if (writer.isFull()) {
             return DiskState.FULL;
         }
-        return isWaiting && now - since >= patienceNanos ? DiskState.STALLED : DiskState.WRITABLE;
+        return isWaiting && now - since >= timeoutNanos ? DiskState.STALLED : DiskState.WRITABLE;
     }
 
     /// The disk lane logs a full disk itself, because it knows how much space is missing.
@@ -79,6 +79,6 @@ final class DiskMonitor {
 
     /// The time of the next check.
     long deadline() {
-        return isWaiting && state == DiskState.WRITABLE ? since + patienceNanos : Long.MAX_VALUE;
+        return isWaiting && state == DiskState.WRITABLE ? since + timeoutNanos : Long.MAX_VALUE;
     }
 }

@@ -67,13 +67,13 @@ final class DiskWriter {
     /// @param link the way to the others
     /// @param inbox hears of what is done
     DiskWriter(
-            RaftSetup.Environment world,
+            RaftSetup.Environment environment,
             Transport.Link link,
             Inbox<?> inbox,
             NodeMetrics metrics,
             Consumer<Throwable> onFailure) {
-        lane = world.runtime().lane("disk", this::run);
-        store = world.store();
+        lane = environment.runtime().lane("disk", this::run);
+        store = environment.store();
         this.link = link;
         this.inbox = inbox;
         this.metrics = metrics;

@@ -85,8 +85,8 @@ final class EventLoop<R> {
                                 setup.member(), setup.timing(), setup.limits(), setup.options()),
                         restoredState.state(),
                         restoredState.sizes(),
-                        setup.world().random());
-        var replies = new CallerReplies(metrics.counterRecorder(), setup.world().runtime());
+                        setup.environment().random());
+        var replies = new CallerReplies(metrics.counterRecorder(), setup.environment().runtime());
         proposals = new PendingProposals<>(setup, raft, lanes, link, replies);
         reads = new PendingReads(lanes.applier(), replies);
         changes = new PendingChanges(raft, replies);
@@ -121,7 +121,7 @@ final class EventLoop<R> {
         proposals.look();
         inbox.drain(TURN_ITEMS_MAX, taken::add);
         now =
-                setup.world()
+                setup.environment()
                         .runtime()
                         .now(); // After what it is the time of: docs/internals/lease-reads.md.
         taken.forEach(this::take);
@@ -132,7 +132,7 @@ final class EventLoop<R> {
         var offeredAt = proposals.takeOffered();
         reads.flush(isRemoved(raft), this::step);
         var effects = raft.effects();
-        setup.world().observer().onEffects(effects);
+        setup.environment().observer().onEffects(effects);
         metrics.onEffects(effects);
         effects.forEach(this::carryOut);
         log.tidy(settledThrough());
@@ -219,7 +219,7 @@ final class EventLoop<R> {
     private void step(Event event) {
         raft.step(now, event);
         metrics.onEvent(event);
-        setup.world().observer().onEvent(event);
+        setup.environment().observer().onEvent(event);
     }
 
     private void take(Inbox.Item<R> item) {
@@ -265,7 +265,7 @@ final class EventLoop<R> {
             forwardedChanges.forward(item.what(), leader, item.answer(), now);
         } else if (item.what() instanceof PeerMessage.GroupChange.CatchUp) {
             // The leader was another one a moment ago, or this one leads now.
-            var lost = new PeerMessage.ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
+            var lost = new PeerMessage.ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
             changes.reply(changes.answering(item.answer(), lost));
         } else {
             step(changes.change(item.what(), item.answer()));

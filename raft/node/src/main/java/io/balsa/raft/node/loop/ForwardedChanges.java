@@ -143,7 +143,7 @@ final class ForwardedChanges {
 
     private Runnable givingUp(Waiting mine) {
         if (mine.request.what() instanceof GroupChange.CatchUp) {
-            var lost = new ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
+            var lost = new ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
             return changes.answering(mine.answer, lost);
         }
         var unknown =
@@ -201,10 +201,10 @@ final class ForwardedChanges {
     /// Nothing needs to be remembered of those who wait, because they ask again.
     private ChangeOutcome caughtUp(MemberId member, long lagEntriesMax) {
         if (!(raft.role() instanceof Role.Leader)) {
-            return new ChangeOutcome.Refused(new ChangeRejection.LeadershipLost());
+            return new ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
         }
         if (!raft.membership().isMember(member)) {
-            return new ChangeOutcome.Refused(new ChangeRejection.UnknownMember(member));
+            return new ChangeOutcome.Rejected(new ChangeRejection.UnknownMember(member));
         }
         var last = raft.lastEntry().index();
         var matched = raft.matched().getOrDefault(member, member.equals(raft.leader()) ? last : 0L);

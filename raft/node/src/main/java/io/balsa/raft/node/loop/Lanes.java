@@ -66,7 +66,7 @@ public record Lanes<R>(
         if (snapshots != null) {
             snapshots.traffic().hear(from, message);
         } else if (message instanceof PeerMessage.SnapshotChunk(var term, var id, _, _, _, _)) {
-            var refused = PeerMessage.SnapshotAck.Outcome.REFUSED;
+            var refused = PeerMessage.SnapshotAck.Outcome.REJECTED;
             link.send(from, new PeerMessage.SnapshotAck(term, id, 0, refused, 0));
         }
     }

@@ -32,9 +32,10 @@ final class LogReader {
     /// @param end its last entries, as far as they are in memory; they may not be on disk yet
     record Request(Send send, List<Entry> end) {}
 
-    LogReader(RaftSetup.Environment world, Transport.Link link, Consumer<Throwable> onFailure) {
-        lane = world.runtime().lane("read", this::run);
-        store = world.store();
+    LogReader(
+            RaftSetup.Environment environment, Transport.Link link, Consumer<Throwable> onFailure) {
+        lane = environment.runtime().lane("read", this::run);
+        store = environment.store();
         this.link = link;
         this.onFailure = onFailure;
     }

@@ -74,7 +74,7 @@ final class PendingChanges {
     Runnable answering(CompletableFuture<MembershipEntry> answer, ChangeOutcome outcome) {
         return switch (outcome) {
             case ChangeOutcome.Done(var membership) -> () -> answer.complete(membership);
-            case ChangeOutcome.Refused(var reason) -> failing(answer, reason);
+            case ChangeOutcome.Rejected(var reason) -> failing(answer, reason);
             case ChangeOutcome.Pending() -> () -> {};
         };
     }
@@ -109,7 +109,7 @@ final class PendingChanges {
         if (permission != null) {
             answers.add(failing(permission, refused.reason()));
         } else {
-            end(refused.change(), new ChangeOutcome.Refused(refused.reason()));
+            end(refused.change(), new ChangeOutcome.Rejected(refused.reason()));
         }
     }
 
@@ -118,7 +118,7 @@ final class PendingChanges {
     }
 
     void onRefuse(Effect.RejectTransfer refused) {
-        end(refused.transfer(), new ChangeOutcome.Refused(refused.reason()));
+        end(refused.transfer(), new ChangeOutcome.Rejected(refused.reason()));
     }
 
     private void end(long change, ChangeOutcome outcome) {

@@ -91,7 +91,7 @@ final class PendingProposals<R> {
         this.replies = replies;
         applier = lanes.applier();
         batcher = new ProposalBatcher(raft, setup.limits(), lanes.writer(), applier);
-        lastProposal = setup.world().random().nextLong() >>> 8;
+        lastProposal = setup.environment().random().nextLong() >>> 8;
     }
 
     /// The number of the last proposal. The first one is random, so that it is not one of an

@@ -159,7 +159,7 @@ public final class RequestAdmission<R> {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
                 runningMember.ask(query);
-                if (options.patienceNanos() > 0) { // The usual time is up to ApplyMonitor.
+                if (options.timeoutNanos() > 0) { // The usual time is up to ApplyMonitor.
                     inbox.put(new Inbox.Item.ExpireLater<>(query));
                 }
             }
@@ -204,9 +204,7 @@ public final class RequestAdmission<R> {
 
     private long expiry(RequestOptions options) {
         var patience =
-                options.patienceNanos() == 0
-                        ? limits.requestTimeoutNanos()
-                        : options.patienceNanos();
+                options.timeoutNanos() == 0 ? limits.requestTimeoutNanos() : options.timeoutNanos();
         return patience == Long.MAX_VALUE ? patience : Nanos.after(runningMember.now(), patience);
     }
 }

@@ -33,9 +33,9 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
     ///
     /// @throws UncheckedIOException when these do not fit together, or a disk fails
     public static RestoredState of(RaftSetup<?> setup) {
-        var world = setup.world();
+        var environment = setup.environment();
         try {
-            return of(world.store(), world.snapshots(), setup.machine().applied());
+            return of(environment.store(), environment.snapshots(), setup.machine().applied());
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

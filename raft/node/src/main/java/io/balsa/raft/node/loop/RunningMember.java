@@ -49,18 +49,19 @@ public final class RunningMember<R> {
     private volatile boolean isListening;
 
     private RunningMember(RaftSetup<R> given) {
-        setup = given.on(new FailFastRuntime(given.world().runtime(), this::fail));
-        var world = setup.world();
-        metrics = new NodeMetrics(setup.member(), world.runtime()::now, world.observer());
+        setup = given.on(new FailFastRuntime(given.environment().runtime(), this::fail));
+        var environment = setup.environment();
+        metrics =
+                new NodeMetrics(setup.member(), environment.runtime()::now, environment.observer());
         inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop);
         var restoredState = RestoredState.of(setup);
-        var link = metrics.counting(world.transport().join(setup.group(), new Ear()));
+        var link = metrics.counting(environment.transport().join(setup.group(), new Ear()));
         var snapshots = snapshots(restoredState);
         var applier = new Applier<>(setup, restoredState.state(), snapshots, this::fail);
         var divergence =
                 new DivergenceCheck(setup.member(), link, applier, metrics.counterRecorder());
-        var writer = new DiskWriter(world, link, inbox, metrics, this::fail);
-        var reader = new LogReader(world, link, this::fail);
+        var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
+        var reader = new LogReader(environment, link, this::fail);
         lanes =
                 new Lanes<>(
                         link,
@@ -77,12 +78,12 @@ public final class RunningMember<R> {
                                         this::report,
                                         applier::considerSnapshot));
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
-        loopLane = world.runtime().nonBlockingLane("loop", this::turn);
+        loopLane = environment.runtime().nonBlockingLane("loop", this::turn);
         applier.onRun(this::onApplied);
     }
 
     private @Nullable SnapshotBuilder snapshots(RestoredState restoredState) {
-        var store = setup.world().snapshots();
+        var store = setup.environment().snapshots();
         if (store == null) {
             return null;
         }
@@ -123,7 +124,7 @@ public final class RunningMember<R> {
     }
 
     public long now() {
-        return setup.world().runtime().now();
+        return setup.environment().runtime().now();
     }
 
     public RaftState state() {
@@ -247,7 +248,7 @@ public final class RunningMember<R> {
                                 loop.refuseUnanswered(perhaps);
                             }
                         });
-        var hasWritten = lanes.close(setup.world().runtime());
+        var hasWritten = lanes.close(setup.environment().runtime());
         isClosed.complete(true);
         return hasWritten;
     }
@@ -257,9 +258,9 @@ public final class RunningMember<R> {
             markUnusable(String.valueOf(diverged.getMessage()));
         }
         try {
-            setup.world().store().close();
-            if (setup.world().snapshots() != null) {
-                setup.world().snapshots().close();
+            setup.environment().store().close();
+            if (setup.environment().snapshots() != null) {
+                setup.environment().snapshots().close();
             }
         } catch (IOException e) {
             LOG.warn("member {} could not close its log: {}", setup.member(), e.getMessage());
@@ -268,7 +269,7 @@ public final class RunningMember<R> {
 
     private void markUnusable(String reason) {
         try {
-            setup.world().store().markUnusable(reason);
+            setup.environment().store().markUnusable(reason);
         } catch (IOException e) {
             LOG.error(
                     "member {} could not mark its data as unusable: {}. Do not start it again",

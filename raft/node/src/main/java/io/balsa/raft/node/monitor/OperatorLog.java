@@ -30,7 +30,7 @@ public final class OperatorLog {
     private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final MemberId self;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Logger log;
     private final UnprovenVoterWarnings unprovenVoters;
     private boolean isForgeryTold;
@@ -42,7 +42,7 @@ public final class OperatorLog {
 
     OperatorLog(MemberId self, Timing timing, Logger log) {
         this.self = self;
-        this.patienceNanos = timing.electionMinNanos();
+        this.timeoutNanos = timing.electionMinNanos();
         this.log = log;
         unprovenVoters = new UnprovenVoterWarnings(self, timing.electionMaxNanos(), log);
     }
@@ -109,7 +109,7 @@ public final class OperatorLog {
                 self,
                 after.term(),
                 heard,
-                patienceNanos / 1_000_000);
+                timeoutNanos / 1_000_000);
     }
 
     private static String heard(Map.Entry<MemberId, FollowerStatus> follower, long now) {

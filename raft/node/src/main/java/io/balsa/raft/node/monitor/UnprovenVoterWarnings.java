@@ -17,14 +17,14 @@ import java.util.TreeSet;
 /// election. It logs this once, and once more when they count again. Runs on the event loop only.
 final class UnprovenVoterWarnings {
     private final MemberId self;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Logger log;
     private final SortedMap<MemberId, Long> missedSince = new TreeMap<>();
     private final SortedSet<MemberId> told = new TreeSet<>();
 
-    UnprovenVoterWarnings(MemberId self, long patienceNanos, Logger log) {
+    UnprovenVoterWarnings(MemberId self, long timeoutNanos, Logger log) {
         this.self = self;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
         this.log = log;
     }
 
@@ -54,7 +54,7 @@ final class UnprovenVoterWarnings {
 
     private void onMissed(MemberId member, FollowerProgress progress, long now) {
         var since = missedSince.computeIfAbsent(member, _ -> now);
-        if (now - since >= patienceNanos && told.add(member)) {
+        if (now - since >= timeoutNanos && told.add(member)) {
             log.warn(
                     "member {}, the leader: member {} does not count towards majorities: {}",
                     self,

@@ -51,7 +51,7 @@ public final class ReadBarrier {
     }
 
     private long now() {
-        return setup.world().runtime().now();
+        return setup.environment().runtime().now();
     }
 
     private void attempt(long deadline) {

@@ -53,7 +53,7 @@ public final class StatePublisher {
         this.raft = raft;
         this.applier = applier;
         this.transfers = transfers;
-        listeners = new StateListeners(setup.world().runtime(), this::state);
+        listeners = new StateListeners(setup.environment().runtime(), this::state);
         state = snapshot();
     }
 
@@ -67,7 +67,7 @@ public final class StatePublisher {
     /// The time since a leader was heard; [Long#MAX_VALUE] for never.
     private long leaderContactAgeNanos() {
         var heard = heardAt;
-        var now = setup.world().runtime().now();
+        var now = setup.environment().runtime().now();
         return heard == NEVER ? Long.MAX_VALUE : Math.max(0, now - heard);
     }
 

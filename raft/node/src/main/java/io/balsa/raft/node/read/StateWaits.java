@@ -23,7 +23,7 @@ public final class StateWaits {
     public record Wait(
             String what,
             Predicate<RaftState> condition,
-            long patienceNanos,
+            long timeoutNanos,
             long deadline,
             CompletableFuture<RaftState> answer) {
 
@@ -48,7 +48,7 @@ public final class StateWaits {
             var late =
                     new RaftException.TimedOut(
                             "waited %,.3f s for %s; the last that was seen is %s"
-                                    .formatted(patienceNanos / 1e9, what, state));
+                                    .formatted(timeoutNanos / 1e9, what, state));
             replies.give(() -> fail(late));
             return true;
         }

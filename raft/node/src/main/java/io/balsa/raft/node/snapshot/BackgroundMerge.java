@@ -52,19 +52,23 @@ final class BackgroundMerge {
     private long dueAt = Long.MAX_VALUE;
     private int failures;
 
-    BackgroundMerge(SnapshotStore store, SnapshotMerger merger, MergePolicy policy, World world) {
+    BackgroundMerge(
+            SnapshotStore store,
+            SnapshotMerger merger,
+            MergePolicy policy,
+            Environment environment) {
         this.store = store;
         this.merger = merger;
         this.policy = policy;
-        this.observer = world.observer;
-        this.clock = world.clock;
-        this.isStopping = world.isStopping;
+        this.observer = environment.observer;
+        this.clock = environment.clock;
+        this.isStopping = environment.isStopping;
         this.seen = store.newest();
         this.baseWrittenAt = clock.getAsLong();
     }
 
     /// @param isStopping does the member end?
-    record World(LongSupplier clock, Observer observer, BooleanSupplier isStopping) {}
+    record Environment(LongSupplier clock, Observer observer, BooleanSupplier isStopping) {}
 
     /// Merges if it is time to. Returns the time of the next call.
     long run() {

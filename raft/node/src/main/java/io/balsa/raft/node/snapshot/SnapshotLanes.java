@@ -32,7 +32,7 @@ public final class SnapshotLanes {
             Runnable consider) {
         this.builder = builder;
         this.consider = consider;
-        runtime = setup.world().runtime();
+        runtime = setup.environment().runtime();
         merge = merge(setup);
         lane = runtime.lane("snapshot", this::run);
         traffic =
@@ -42,12 +42,13 @@ public final class SnapshotLanes {
 
     private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {
         var merger = setup.machine().merger();
-        var world =
-                new BackgroundMerge.World(
-                        runtime::now, setup.world().observer(), builder::isStopping);
+        var environment =
+                new BackgroundMerge.Environment(
+                        runtime::now, setup.environment().observer(), builder::isStopping);
         return merger == null
                 ? null
-                : new BackgroundMerge(builder.store(), merger, setup.snapshots().merges(), world);
+                : new BackgroundMerge(
+                        builder.store(), merger, setup.snapshots().merges(), environment);
     }
 
     /// Those to other members and from them.

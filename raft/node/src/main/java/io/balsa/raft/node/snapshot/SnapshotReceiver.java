@@ -56,7 +56,7 @@ final class SnapshotReceiver {
         } catch (IOException e) {
             tellFailure(from, chunk, e);
             drop();
-            answer(from, chunk, 0, Outcome.REFUSED);
+            answer(from, chunk, 0, Outcome.REJECTED);
         }
     }
 

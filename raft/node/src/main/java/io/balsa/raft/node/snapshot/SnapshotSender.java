@@ -115,7 +115,7 @@ final class SnapshotSender {
                 withDamagedDeltas.remove(from);
                 end(transfer);
             }
-            case REFUSED -> fail(transfer, "it has no space for it, or accepts no snapshots");
+            case REJECTED -> fail(transfer, "it has no space for it, or accepts no snapshots");
         }
     }
 

@@ -168,7 +168,7 @@ class ApplierTest {
 
     private static RaftSetup<Integer> setup(
             MemorySnapshots snapshots, StateMachine<Integer> machine) {
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         new ManualRuntime(),
                         new MemoryLog(),
@@ -176,7 +176,7 @@ class ApplierTest {
                         new InProcessTransport().of(MemberId.of(1)),
                         new SplittableRandom(1),
                         Observer.NONE);
-        return RaftSetup.of(MemberId.of(1), TIMING, null, world, machine);
+        return RaftSetup.of(MemberId.of(1), TIMING, null, environment, machine);
     }
 
     private static SnapshotMetadata finish(MemorySnapshots snapshots, EntryId last)

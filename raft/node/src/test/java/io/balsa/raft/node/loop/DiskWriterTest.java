@@ -37,7 +37,7 @@ class DiskWriterTest {
     private final List<Throwable> failures = new ArrayList<>();
     private final DiskWriter writer =
             new DiskWriter(
-                    new ManualRuntime().world(store),
+                    new ManualRuntime().environment(store),
                     new RecordingLink(),
                     inbox,
                     metrics,

@@ -33,7 +33,8 @@ class LogReaderTest {
     private final List<PeerMessage> sent = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private final LogReader reader =
-            new LogReader(new ManualRuntime().world(store), new RecordingLink(), failures::add);
+            new LogReader(
+                    new ManualRuntime().environment(store), new RecordingLink(), failures::add);
 
     private static List<Entry> entries(long first, long last) {
         return LongStream.rangeClosed(first, last)

@@ -80,7 +80,7 @@ class BackgroundMergeTest {
                 store,
                 merger,
                 POLICY,
-                new BackgroundMerge.World(() -> now, observer, () -> isStopping));
+                new BackgroundMerge.Environment(() -> now, observer, () -> isStopping));
     }
 
     private void save(int bytes) throws IOException {

@@ -109,7 +109,7 @@ class SnapshotReceiverTest {
         receive(chunk(0, 1_000));
         store.hasRoom = false;
         receive(chunk(1_000, 2_000));
-        assertThat(answers.getLast().outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(answers.getLast().outcome()).isEqualTo(Outcome.REJECTED);
         assertThat(reports).isEmpty();
 
         store.hasRoom = true;
@@ -126,7 +126,7 @@ class SnapshotReceiverTest {
         var right = content[2_999];
         content[2_999] ^= 1;
         receive(chunk(0, 3_000));
-        assertThat(answers.getLast()).isEqualTo(ack(0, Outcome.REFUSED));
+        assertThat(answers.getLast()).isEqualTo(ack(0, Outcome.REJECTED));
         assertThat(store.newest()).isNull();
 
         content[2_999] = right;
@@ -141,7 +141,7 @@ class SnapshotReceiverTest {
     void refusesDeltasThatContinueASnapshotThatItLacks() {
         var deltas = new SnapshotId(5, id.last(), id.bytes(), id.checksum());
         receive(SnapshotChunk.of(TERM, deltas, MARK, 0, bytes(0, 3_000)));
-        assertThat(answers).containsExactly(new SnapshotAck(TERM, deltas, 0, Outcome.REFUSED, 0));
+        assertThat(answers).containsExactly(new SnapshotAck(TERM, deltas, 0, Outcome.REJECTED, 0));
         assertThat(reports).isEmpty();
     }
 

@@ -159,7 +159,7 @@ class SnapshotSenderTest {
     void reportsAReceiverThatHasNoRoom() {
         var sender = begun();
 
-        sender.acknowledge(TWO, 0, Outcome.REFUSED);
+        sender.acknowledge(TWO, 0, Outcome.REJECTED);
 
         assertThat(sender.reports()).containsExactly(new Event.SnapshotFailed(TWO));
     }

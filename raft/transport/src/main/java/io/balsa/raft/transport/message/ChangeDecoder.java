@@ -108,7 +108,7 @@ final class ChangeDecoder {
                                         entryId(done.getEntry()),
                                         MembershipFormat.decode(payload)));
                     }
-                    case REFUSED -> new ChangeOutcome.Refused(refusal(wire.getRejected()));
+                    case REJECTED -> new ChangeOutcome.Rejected(refusal(wire.getRejected()));
                     case OUTCOME_NOT_SET ->
                             throw new MalformedFrame("a change has no outcome known here");
                 };

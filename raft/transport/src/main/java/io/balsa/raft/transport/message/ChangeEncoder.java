@@ -99,7 +99,7 @@ final class ChangeEncoder {
                                             ByteString.copyFrom(
                                                     MembershipFormat.encode(
                                                             reached.membership()))));
-            case ChangeOutcome.Refused(var reason) -> wire.setRejected(wire(reason));
+            case ChangeOutcome.Rejected(var reason) -> wire.setRejected(wire(reason));
         };
     }
 

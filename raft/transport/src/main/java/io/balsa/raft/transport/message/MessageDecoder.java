@@ -278,7 +278,7 @@ public final class MessageDecoder {
                     case RECEIVED -> Outcome.RECEIVED;
                     case MISSING -> Outcome.MISSING;
                     case COMPLETE -> Outcome.COMPLETE;
-                    case REFUSED -> Outcome.REFUSED;
+                    case REJECTED -> Outcome.REJECTED;
                     case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
                             throw new MalformedFrame("an answer gives no outcome known here");
                 };

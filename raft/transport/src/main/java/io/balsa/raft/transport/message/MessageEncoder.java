@@ -252,7 +252,7 @@ public final class MessageEncoder {
                             case RECEIVED -> Wire.SnapshotAck.Outcome.RECEIVED;
                             case MISSING -> Wire.SnapshotAck.Outcome.MISSING;
                             case COMPLETE -> Wire.SnapshotAck.Outcome.COMPLETE;
-                            case REFUSED -> Wire.SnapshotAck.Outcome.REFUSED;
+                            case REJECTED -> Wire.SnapshotAck.Outcome.REJECTED;
                         });
     }
 

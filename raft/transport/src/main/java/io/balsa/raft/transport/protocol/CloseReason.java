@@ -7,15 +7,15 @@ public enum CloseReason {
     /// The other side did not identify itself in time.
     SILENT,
     /// The two members do not belong together.
-    STRANGER,
+    HANDSHAKE_REJECTED,
     /// The received data is invalid.
     MALFORMED,
     /// The received data is larger than allowed.
     OVERSIZE,
     /// The other side does not read its answers.
-    STUCK,
+    NOT_READING,
     /// The same member has opened a newer stream for this traffic.
     REPLACED,
     /// This member is shutting down.
-    LEAVING
+    SHUTTING_DOWN
 }

@@ -48,7 +48,7 @@ public enum ConnectionPreface implements ProtocolDetector {
     public Verdict judge(ByteBuf heard) {
         var verdict = judgeMember(heard);
         return verdict == null
-                ? new Verdict.TurnedAway(guess(heard), Unpooled.EMPTY_BUFFER)
+                ? new Verdict.Rejected(guess(heard), Unpooled.EMPTY_BUFFER)
                 : verdict;
     }
 
@@ -60,19 +60,19 @@ public enum ConnectionPreface implements ProtocolDetector {
             var length = Math.min(heard.readableBytes(), preface.opening.length());
             if (preface.opening.startsWith(text(heard, length))) {
                 if (length == preface.opening.length()) {
-                    return preface == this ? new Verdict.Welcome() : turnAway(preface);
+                    return preface == this ? new Verdict.Accepted() : turnAway(preface);
                 }
                 isUnclear = true;
             }
         }
-        return isUnclear ? new Verdict.Unclear() : null;
+        return isUnclear ? new Verdict.NeedMoreBytes() : null;
     }
 
     private Verdict turnAway(ConnectionPreface other) {
         var why =
                 "it speaks %s, as a member with raft.transport = \"%s\" does; %s"
                         .formatted(other.spoken, other.setting, REMEDY);
-        return new Verdict.TurnedAway(why, farewell(other));
+        return new Verdict.Rejected(why, farewell(other));
     }
 
     /// gRPC begins to send HTTP/2 at once, so nothing can be said in another protocol.

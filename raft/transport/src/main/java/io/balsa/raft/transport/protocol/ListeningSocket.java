@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// A listening socket with its accepted connections, for protocols without a server of their own.
-public final class ListeningSocket implements TransportProtocol.Listening {
+public final class ListeningSocket implements TransportProtocol.Acceptor {
     /// Connected members ping far more often.
     private static final int IDLE_SECONDS = 30;
 

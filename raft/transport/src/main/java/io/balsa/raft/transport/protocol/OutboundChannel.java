@@ -3,7 +3,7 @@ package io.balsa.raft.transport.protocol;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.balsa.raft.transport.protocol.TransportProtocol.Answers;
+import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
 import io.balsa.tls.TlsFailures;
 import io.balsa.tls.netty.NettyTls;
 import io.netty.bootstrap.Bootstrap;
@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 /// Runs on the event loop only.
 public final class OutboundChannel {
     /// Writes frames to a connection.
-    public interface Speaker {
+    public interface FrameWriter {
         /// The connection is established, and no frame was written yet.
         default void onConnected(Channel connected) {}
 
@@ -35,14 +35,14 @@ public final class OutboundChannel {
 
     private final InetSocketAddress address;
     private final SocketSettings sockets;
-    private final Speaker speaker;
+    private final FrameWriter speaker;
     private final Deque<OutboundFrame> early = new ArrayDeque<>();
-    private @Nullable Answers answers;
+    private @Nullable StreamListener answers;
     private @Nullable Channel channel;
     private boolean isConnected;
     private boolean isClosed;
 
-    public OutboundChannel(InetSocketAddress address, SocketSettings sockets, Speaker speaker) {
+    public OutboundChannel(InetSocketAddress address, SocketSettings sockets, FrameWriter speaker) {
         this.address = address;
         this.sockets = sockets;
         this.speaker = speaker;
@@ -51,7 +51,7 @@ public final class OutboundChannel {
     /// Connects.
     ///
     /// @param handlers the protocol's handlers, in the order of the pipeline
-    public void open(Answers answers, ChannelHandler... handlers) {
+    public void open(StreamListener answers, ChannelHandler... handlers) {
         this.answers = answers;
         var connecting = connect(handlers);
         channel = connecting.channel();
@@ -106,7 +106,7 @@ public final class OutboundChannel {
     }
 
     /// The listener for what comes back.
-    public Answers answers() {
+    public StreamListener answers() {
         return requireNonNull(answers, "nothing comes back before it is opened");
     }
 

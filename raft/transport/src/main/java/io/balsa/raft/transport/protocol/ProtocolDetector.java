@@ -6,22 +6,22 @@ import io.netty.buffer.ByteBuf;
 /// another one.
 public interface ProtocolDetector {
     /// Judges the first bytes of a connection, without consuming them. Called again with more bytes
-    /// as long as the verdict is [Verdict.Unclear].
+    /// as long as the verdict is [Verdict.NeedMoreBytes].
     Verdict judge(ByteBuf heard);
 
     /// What to do with a connection.
     sealed interface Verdict {
         /// More bytes are needed.
-        record Unclear() implements Verdict {}
+        record NeedMoreBytes() implements Verdict {}
 
         /// It uses the protocol.
-        record Welcome() implements Verdict {}
+        record Accepted() implements Verdict {}
 
         /// It uses another protocol, and is closed.
         ///
         /// @param why a sentence for the log
         /// @param farewell what to send before closing, in a protocol that the other side should
         ///   understand; may be empty
-        record TurnedAway(String why, ByteBuf farewell) implements Verdict {}
+        record Rejected(String why, ByteBuf farewell) implements Verdict {}
     }
 }

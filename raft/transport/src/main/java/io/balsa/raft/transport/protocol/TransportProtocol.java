@@ -22,15 +22,15 @@ public interface TransportProtocol {
     /// Begins to listen for other members, and passes their connections to `inboundStreams`.
     ///
     /// @throws IOException when it cannot listen at `address`
-    Listening listen(
+    Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException;
 
     /// A stream to the member at `address`, for one kind of traffic. It connects when it is opened.
-    Dialled dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets);
+    OutboundStream dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets);
 
     /// A listening socket.
-    interface Listening {
+    interface Acceptor {
         /// The port. If port 0 was requested, the one that the operating system chose.
         int port();
 
@@ -39,14 +39,14 @@ public interface TransportProtocol {
     }
 
     /// A stream to another member.
-    interface Dialled extends FrameStream {
+    interface OutboundStream extends FrameStream {
         /// Connects. Everything that happens is reported to `answers`, on the event loop. Frames
         /// may be written at once.
-        void open(Answers answers);
+        void open(StreamListener answers);
     }
 
     /// Events of a stream, reported on the transport's event loop.
-    interface Answers {
+    interface StreamListener {
         void onFrame(byte[] frame);
 
         /// There is room again after [FrameStream#isReady()] was false.

@@ -67,7 +67,7 @@ record ConnectionContext(
         }
     }
 
-    TransportProtocol.Dialled stream(InetSocketAddress address, TrafficKind traffic) {
+    TransportProtocol.OutboundStream stream(InetSocketAddress address, TrafficKind traffic) {
         return protocol.dial(address, traffic, sockets);
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     private final ProtocolDetector detector;
     private final ConnectionLimiter connections;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final @Nullable PeerTls tls;
     private final Counters counters;
     private final RateLimitedLog rateLimitedLog;
@@ -39,7 +39,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             RateLimitedLog rateLimitedLog) {
         this.detector = detector;
         this.connections = connections;
-        this.patienceNanos = sockets.timing().connectNanos();
+        this.timeoutNanos = sockets.timing().connectNanos();
         this.tls = sockets.tls();
         this.counters = counters;
         this.rateLimitedLog = rateLimitedLog;
@@ -55,7 +55,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
         }
         connections.add(connection);
         if (tls != null) {
-            var handler = tls.listening().handler(connection.alloc(), patienceNanos);
+            var handler = tls.listening().handler(connection.alloc(), timeoutNanos);
             connection.pipeline().addLast(handler);
         }
         connection.pipeline().addLast(new Greeting());
@@ -98,9 +98,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             patience =
                     context.executor()
                             .schedule(
-                                    () -> onImpatient(context),
-                                    patienceNanos,
-                                    TimeUnit.NANOSECONDS);
+                                    () -> onImpatient(context), timeoutNanos, TimeUnit.NANOSECONDS);
             super.channelActive(context);
         }
 
@@ -138,9 +136,9 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                 return;
             }
             switch (detector.judge(in)) {
-                case Verdict.Unclear() -> {}
-                case Verdict.Welcome() -> context.pipeline().remove(this);
-                case Verdict.TurnedAway(var why, var farewell) -> {
+                case Verdict.NeedMoreBytes() -> {}
+                case Verdict.Accepted() -> context.pipeline().remove(this);
+                case Verdict.Rejected(var why, var farewell) -> {
                     in.skipBytes(in.readableBytes());
                     isTurnedAway = true;
                     turnAway(context.channel(), "greeting", why);

@@ -140,7 +140,7 @@ final class InboundConnection implements InboundStream {
         if (objection != null) {
             inboundConnections.context().counters().handshakesRejected.increment();
             inboundConnections.complain(this, "was refused: " + objection);
-            close(CloseReason.STRANGER, objection);
+            close(CloseReason.HANDSHAKE_REJECTED, objection);
             return false;
         }
         admitted = hello;
@@ -194,7 +194,7 @@ final class InboundConnection implements InboundStream {
         if (stream.isReady()) {
             stream.write(Frames.ping(ping));
         } else {
-            close(CloseReason.STUCK, "the answers to pings are not taken in");
+            close(CloseReason.NOT_READING, "the answers to pings are not taken in");
         }
     }
 

@@ -82,7 +82,8 @@ final class InboundConnections implements InboundStreams {
     void close() {
         context.execute(() -> {
             var why = context.handshake().self() + " is shutting down";
-            List.copyOf(streams.values()).forEach(stream -> stream.close(CloseReason.LEAVING, why));
+            List.copyOf(streams.values())
+                    .forEach(stream -> stream.close(CloseReason.SHUTTING_DOWN, why));
         });
     }
 

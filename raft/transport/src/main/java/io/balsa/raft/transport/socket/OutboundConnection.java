@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 
 /// One connection to a member, from the attempt to its end. Runs on the event loop only.
-final class OutboundConnection implements TransportProtocol.Answers {
+final class OutboundConnection implements TransportProtocol.StreamListener {
     /// Is told about the connection, on the event loop.
     interface Owner {
         /// The right member has answered and accepts messages.
@@ -36,7 +36,7 @@ final class OutboundConnection implements TransportProtocol.Answers {
     private final EventLoop loop;
     private final MemberId member;
     private final Owner owner;
-    private final TransportProtocol.Dialled stream;
+    private final TransportProtocol.OutboundStream stream;
     private Hello hello = Hello.getDefaultInstance();
     private @Nullable Future<?> timer;
     private boolean open;
@@ -52,7 +52,7 @@ final class OutboundConnection implements TransportProtocol.Answers {
     OutboundConnection(
             ConnectionContext context,
             MemberId member,
-            TransportProtocol.Dialled stream,
+            TransportProtocol.OutboundStream stream,
             Owner owner) {
         this.context = context;
         this.loop = context.loop();

@@ -46,7 +46,7 @@ public final class SocketTransport implements Transport {
     private final Receivers receivers = new Receivers();
     private final MemberRoutes routes;
     private final InboundConnections inboundConnections;
-    private final TransportProtocol.Listening listening;
+    private final TransportProtocol.Acceptor listening;
     private final AtomicReference<String> advertised = new AtomicReference<>("");
     private final AtomicReference<String> clientAddress = new AtomicReference<>("");
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -105,7 +105,7 @@ public final class SocketTransport implements Transport {
         return transport;
     }
 
-    private TransportProtocol.Listening listen(
+    private TransportProtocol.Acceptor listen(
             TransportProtocol protocol, PeerAddress listen, SocketSettings sockets)
             throws IOException {
         try {

@@ -4,8 +4,8 @@ import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
-import io.balsa.raft.transport.protocol.TransportProtocol.Answers;
-import io.balsa.raft.transport.protocol.TransportProtocol.Dialled;
+import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
+import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 
@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 
 /// A connection to another member. Runs on the event loop only.
 final class OutboundTcpStream
-        implements Dialled, OutboundChannel.Speaker, TcpFrameDecoder.Listener {
+        implements OutboundStream, OutboundChannel.FrameWriter, TcpFrameDecoder.Listener {
     /// Answers are small.
     private static final int ANSWER_BYTES_MAX = 64 << 10;
 
@@ -29,7 +29,7 @@ final class OutboundTcpStream
     }
 
     @Override
-    public void open(Answers answers) {
+    public void open(StreamListener answers) {
         connection.open(answers, new TcpFrameDecoder(this, ANSWER_BYTES_MAX));
     }
 

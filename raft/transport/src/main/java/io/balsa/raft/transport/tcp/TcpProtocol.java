@@ -30,7 +30,7 @@ public final class TcpProtocol implements TransportProtocol {
     }
 
     @Override
-    public Listening listen(
+    public Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException {
         return ListeningSocket.open(
@@ -49,7 +49,8 @@ public final class TcpProtocol implements TransportProtocol {
     }
 
     @Override
-    public Dialled dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
+    public OutboundStream dial(
+            InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         return new OutboundTcpStream(address, sockets);
     }
 }
