@@ -7,7 +7,11 @@ module io.balsa.kv.store {
 
     exports io.balsa.kv.store;
     exports io.balsa.kv.store.auth;
+    exports io.balsa.kv.store.codec;
     exports io.balsa.kv.store.command;
+    exports io.balsa.kv.store.lease;
+    exports io.balsa.kv.store.model;
     exports io.balsa.kv.store.mvcc;
-    exports io.balsa.kv.store.rocksdb;
+    exports io.balsa.kv.store.storage;
+    exports io.balsa.kv.store.storage.rocksdb;
 }

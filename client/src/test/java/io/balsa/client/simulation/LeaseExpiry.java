@@ -20,9 +20,9 @@ record LeaseExpiry(SimulatedTime time, Member<KvResult> member, LeaseClock clock
     /// Goes on until the member ends.
     static void start(SimulatedTime time, Member<KvResult> member) {
         var clock =
-                LeaseClock.of(
-                        StoreRegisters.of(member).store(),
-                        () -> member.process().now() / MILLISECOND);
+                StoreRegisters.of(member)
+                        .store()
+                        .newLeaseClock(() -> member.process().now() / MILLISECOND);
         new LeaseExpiry(time, member, clock).look();
     }
 

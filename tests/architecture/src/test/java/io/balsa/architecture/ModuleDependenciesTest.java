@@ -67,6 +67,15 @@ class ModuleDependenciesTest {
         rule.check(Classes.BALSA);
     }
 
+    /// The store is strictly layered: no subpackage may use the root package, which holds
+    /// `KvStore`.
+    @Test
+    void storePackagesAreFreeOfCycles() {
+        var store = Classes.BALSA.that(resideInAPackage("io.balsa.kv.store.."));
+
+        slices().matching("io.balsa.kv.(**)").should().beFreeOfCycles().check(store);
+    }
+
     private static List<String> packagesWithRooms() {
         var packages = Classes.packages();
         return packages.stream()

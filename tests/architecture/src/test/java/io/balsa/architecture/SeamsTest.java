@@ -24,7 +24,7 @@ class SeamsTest {
                                     "io.balsa.raft.node..",
                                     "io.balsa.kv.store..")
                             // RocksDB has files and threads of its own.
-                            .and(resideOutsideOfPackage("io.balsa.kv.store.rocksdb..")));
+                            .and(resideOutsideOfPackage("io.balsa.kv.store.storage.rocksdb..")));
 
     private static final Set<String> CLOCK = Set.of("nanoTime", "currentTimeMillis");
 

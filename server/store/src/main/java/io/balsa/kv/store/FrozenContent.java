@@ -2,7 +2,6 @@ package io.balsa.kv.store;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
-import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.ReadView;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// The content of a store that goes on. Any thread can read it.
-public record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthState auth)
+record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthState auth)
         implements StoreContent {
     @Override
     public long revision() {
@@ -30,13 +29,7 @@ public record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases,
 
     @Override
     public void pairsAt(long revision, Consumer<KeyValue> taker) {
-        view.at(revision)
-                .scan(
-                        KeyRange.ALL,
-                        pair -> {
-                            taker.accept(pair);
-                            return true;
-                        });
+        view.forEachAt(revision, taker);
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseListener;
 import io.balsa.kv.store.model.Bytes;
@@ -66,6 +67,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The replicated key-value store of one member.
@@ -84,7 +86,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     public static final int ENDED_BYTES_VERSION = 3;
 
     /// The revision of an empty store. The first write creates the next one.
-    public static final long FIRST_REVISION = 1;
+    public static final long FIRST_REVISION = MvccStore.FIRST_REVISION;
 
     /// The largest number of changes in one answer, so that other requests need not wait long.
     public static final int HISTORY_MAX = 1_000;
@@ -135,7 +137,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     private KvStore(SessionLimits sessionLimits, int endedKeysMax, OrderedStore latest) {
         this.store = new MvccStore(latest);
         this.sessions = new Sessions(sessionLimits);
-        this.leaseCommands = new LeaseCommands(store, endedKeysMax, this::version);
+        this.leaseCommands =
+                new LeaseCommands(store.leases(), store, endedKeysMax, this::endedBytesMax);
     }
 
     /// Applies a command that [CommandFormat] encoded. Invalid bytes change nothing, and the answer
@@ -250,6 +253,10 @@ public final class KvStore implements StateMachine<LazyResult> {
         return command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
     }
 
+    private long endedBytesMax() {
+        return version < ENDED_BYTES_VERSION ? Long.MAX_VALUE : Lease.ENDED_BYTES_MAX;
+    }
+
     private KvResult compact(long revision) {
         store.compact(revision);
         return new CompactResult(revision());
@@ -339,7 +346,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     @Override
     public void restore(InputStream in) throws IOException {
         // Watches must not see the new changes with the old permissions.
-        var header = StateRestoration.restore(in, store, last -> setAuth(last.auth()));
+        var header = StateRestoration.restore(in, store, VERSION, last -> setAuth(last.auth()));
         version = header.groupVersion();
         quota = header.quota();
         refusesPuts = header.refusesPuts();
@@ -436,9 +443,19 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new Authorization(auth, store.leases()::nextKey);
     }
 
-    /// Tells `listener` of all present leases, and of all changes to leases from now on.
-    public void listenToLeases(LeaseListener listener) {
+    /// Reports all current leases to `listener`, and every later change.
+    void listenToLeases(LeaseListener listener) {
         store.leases().listen(listener);
+    }
+
+    /// Creates a clock that tracks this store's leases, replacing any previous one. No command may
+    /// be applied during the call.
+    ///
+    /// @param clock monotonic time in milliseconds
+    public LeaseClock newLeaseClock(LongSupplier clock) {
+        var leaseClock = new LeaseClock(clock);
+        listenToLeases(leaseClock);
+        return leaseClock;
     }
 
     /// The lease with this id, or null.

@@ -57,8 +57,7 @@ public record RequestValidation(KvLimits limits) {
 
     /// Nested transactions may have many small branches, but not more than this in total.
     private boolean hasTooManyParts(Operation operation) {
-        return CommandRules.parts(operation)
-                > (long) CommandFormat.DEPTH_MAX * limits.operationsMax();
+        return CommandRules.parts(operation) > (long) Txn.DEPTH_MAX * limits.operationsMax();
     }
 
     /// Why a command is too large, if it is.

@@ -115,9 +115,8 @@ class RequestValidationTest {
     void transactionsNestToALimit() {
         var roomy = new RequestValidation(KvLimits.DEFAULT);
 
-        assertThat(roomy.problem(nested(CommandFormat.DEPTH_MAX), null)).isEmpty();
-        assertThat(roomy.problem(nested(CommandFormat.DEPTH_MAX + 1), null))
-                .contains(Problem.TOO_DEEP);
+        assertThat(roomy.problem(nested(Txn.DEPTH_MAX), null)).isEmpty();
+        assertThat(roomy.problem(nested(Txn.DEPTH_MAX + 1), null)).contains(Problem.TOO_DEEP);
     }
 
     @Test

@@ -64,7 +64,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
     public void onStarted(Member<KvResult> member) {
         members.removeIf(each -> !each.process().isAlive());
         members.add(member);
-        var clock = LeaseClock.of(store(member), () -> member.process().now() / MILLISECOND);
+        var clock = store(member).newLeaseClock(() -> member.process().now() / MILLISECOND);
         var present = new HashSet<Long>();
         ((KvRegisters) member.machine()).listen(() -> checkEnds(store(member), present));
         look(member, clock);

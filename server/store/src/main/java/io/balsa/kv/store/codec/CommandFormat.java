@@ -74,8 +74,6 @@ import java.util.List;
 /// Version 1 is older than the store's history, and otherwise the same. It is still read, but no
 /// longer written.
 public final class CommandFormat {
-    /// How deep transactions may be nested, the outermost included. Part of the format.
-    public static final int DEPTH_MAX = 8;
 
     static final int VERSION = 2;
     static final int WITHOUT_HISTORY = 1;

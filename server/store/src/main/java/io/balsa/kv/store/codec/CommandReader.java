@@ -193,7 +193,7 @@ public final class CommandReader {
     }
 
     private Txn txn(int depth) throws MalformedCommandException {
-        require(depth <= CommandFormat.DEPTH_MAX);
+        require(depth <= Txn.DEPTH_MAX);
         var compares = new ArrayList<Compare>();
         for (var left = length(); left > 0; left--) {
             compares.add(compare());

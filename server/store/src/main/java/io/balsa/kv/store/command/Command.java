@@ -1,9 +1,7 @@
 package io.balsa.kv.store.command;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
@@ -24,7 +22,7 @@ public sealed interface Command {
     /// Makes `revision` the first one that can be read and whose changes are known.
     record Compact(long revision) implements Command {}
 
-    /// Sets the quota of the store: see [KvStore#isFull].
+    /// Sets the quota of the store: see `KvStore.isFull`.
     ///
     /// @param bytes 0 for none
     record SetQuota(long bytes) implements Command {}
@@ -33,7 +31,7 @@ public sealed interface Command {
     /// the group: see [RaiseVersion].
     record RefusePuts(boolean isRefusing) implements Command {}
 
-    /// From now on, the group uses commands and snapshots of this version ([KvStore#VERSION]). The
+    /// From now on, the group uses commands and snapshots of this version (`KvStore.VERSION`). The
     /// leader proposes it when all members understand the version. There is no way back.
     record RaiseVersion(int version) implements Command {}
 
@@ -41,8 +39,8 @@ public sealed interface Command {
     record GrantLease(long id, long ttlMillis) implements Command {}
 
     /// Ends a lease and deletes its keys, which is one revision. Of very many keys, only the first
-    /// ones are deleted, and the command must be repeated: see [KvStore#ENDED_KEYS_MAX] and
-    /// [Lease#ENDED_BYTES_MAX].
+    /// ones are deleted, and the command must be repeated: see `KvStore.ENDED_KEYS_MAX` and
+    /// `Lease.ENDED_BYTES_MAX`.
     record RevokeLease(long id) implements Command {}
 
     /// Gives leases their full time again.

@@ -1,7 +1,5 @@
 package io.balsa.kv.store.command;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// Rules for every command that do not depend on the store's content. They are checked before a
-/// command enters the log, and again by [KvStore]. A command that breaks them is never carried out.
+/// command enters the log, and again by `KvStore`. A command that breaks them is never carried out.
 public final class CommandRules {
     private CommandRules() {}
 
@@ -60,7 +58,7 @@ public final class CommandRules {
     }
 
     private static @Nullable Problem txnProblem(Txn txn, int operationsMax, int depth) {
-        if (depth > CommandFormat.DEPTH_MAX) {
+        if (depth > Txn.DEPTH_MAX) {
             return Problem.TOO_DEEP;
         }
         var operations = Math.max(txn.success().size(), txn.failure().size());

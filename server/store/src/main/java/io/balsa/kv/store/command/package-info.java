@@ -1,6 +1,6 @@
-/// Commands as bytes in the log, and the checks before they get there.
+/// The commands in the Raft log, the rules that make one valid, and who may issue it.
 ///
-/// Start with [CommandFormat].
+/// Start with [Command].
 @NullMarked
 package io.balsa.kv.store.command;
 

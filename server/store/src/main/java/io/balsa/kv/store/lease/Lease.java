@@ -32,12 +32,12 @@ public record Lease(long id, long ttlMillis, long remainingMillis, long renewals
     }
 
     /// The same with all its time.
-    Lease renewed() {
+    public Lease renewed() {
         return new Lease(id, ttlMillis, ttlMillis, renewals + 1);
     }
 
     /// The same with less time.
-    Lease withRemaining(long remainingMillis) {
+    public Lease withRemaining(long remainingMillis) {
         return new Lease(id, ttlMillis, remainingMillis, renewals);
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.lease;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Remaining;
 
@@ -71,16 +70,8 @@ public final class LeaseClock implements LeaseListener {
         }
     }
 
-    /// Follows the leases of a store, which must not apply anything meanwhile.
-    ///
-    /// @param clock milliseconds since any moment, which never jump
-    public static LeaseClock of(KvStore store, LongSupplier clock) {
-        var leaseClock = new LeaseClock(clock);
-        store.listenToLeases(leaseClock);
-        return leaseClock;
-    }
-
-    LeaseClock(LongSupplier clock) {
+    /// @param clock monotonic time in milliseconds
+    public LeaseClock(LongSupplier clock) {
         this.clock = clock;
     }
 

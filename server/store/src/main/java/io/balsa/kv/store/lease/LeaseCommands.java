@@ -2,83 +2,104 @@ package io.balsa.kv.store.lease;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.Remaining;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
-import io.balsa.kv.store.mvcc.MvccStore;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
-/// Carries out the commands for leases that have no [KvStore#problem].
-final class LeaseCommands {
-    private final MvccStore store;
+/// Carries out the commands for leases that have no `KvStore.problem`.
+public final class LeaseCommands {
+    private final LeaseTable leases;
+    private final Keys store;
     private final int endedKeysMax;
-    private final IntSupplier version;
+    private final LongSupplier endedBytesMax;
 
-    /// @param endedKeysMax see [KvStore#ENDED_KEYS_MAX]
-    /// @param version that of the group
-    LeaseCommands(MvccStore store, int endedKeysMax, IntSupplier version) {
-        this.store = store;
-        this.endedKeysMax = endedKeysMax;
-        this.version = version;
+    /// The key space from which revoked leases delete their keys, like etcd's `RangeDeleter`.
+    public interface Keys {
+        /// The current revision.
+        long revision();
+
+        /// Deletes an existing key and detaches it from its lease. Returns the bytes of key and
+        /// value.
+        long deleteKey(Bytes key);
+
+        /// Commits the deletions as one revision.
+        void commit();
     }
 
-    KvResult grant(long id, long ttlMillis, long index) {
-        store.leases().set(Lease.granted(id, ttlMillis, index));
+    /// @param endedKeysMax maximum number of keys that one command deletes
+    public LeaseCommands(
+            LeaseTable leases, Keys store, int endedKeysMax, LongSupplier endedBytesMax) {
+        this.leases = leases;
+        this.store = store;
+        this.endedKeysMax = endedKeysMax;
+        this.endedBytesMax = endedBytesMax;
+    }
+
+    public KvResult grant(long id, long ttlMillis, long index) {
+        leases.set(Lease.granted(id, ttlMillis, index));
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
-    KvResult revoke(long id) {
-        var lease = requireNonNull(store.leases().get(id));
+    public KvResult revoke(long id) {
+        var lease = requireNonNull(leases.get(id));
         new Ending().end(lease);
-        var ttlMillis = store.leases().get(id) == null ? 0 : lease.ttlMillis();
+        var ttlMillis = leases.get(id) == null ? 0 : lease.ttlMillis();
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
     /// The ends of leases in one command, which share its limits.
     private final class Ending {
         private int keysLeft = endedKeysMax;
-        private long bytesLeft =
-                version.getAsInt() < KvStore.ENDED_BYTES_VERSION
-                        ? Long.MAX_VALUE
-                        : Lease.ENDED_BYTES_MAX;
+        private long bytesLeft = endedBytesMax.getAsLong();
 
+        /// Deletes the lease's keys in order, up to the limits. The lease goes with its last key.
         void end(Lease lease) {
-            var before = store.latest().bytes();
-            keysLeft -= store.revoke(lease, keysLeft, bytesLeft);
-            bytesLeft -= before - store.latest().bytes();
+            for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysLeft)) {
+                if (bytesLeft <= 0) {
+                    break;
+                }
+                bytesLeft -= store.deleteKey(key);
+                keysLeft--;
+            }
+            if (leases.nextKey(lease.id(), Bytes.EMPTY) == null) {
+                leases.remove(lease.id());
+            } else {
+                leases.set(lease.ended());
+            }
             store.commit();
         }
     }
 
-    KvResult renew(List<Long> ids) {
+    public KvResult renew(List<Long> ids) {
         var ttlMillis = new ArrayList<Long>(ids.size());
         for (var id : ids) {
-            var lease = store.leases().get(id);
+            var lease = leases.get(id);
             if (lease == null || lease.hasEnded()) {
                 ttlMillis.add(0L);
             } else {
-                store.leases().set(lease.renewed());
+                leases.set(lease.renewed());
                 ttlMillis.add(lease.ttlMillis());
             }
         }
         return new LeaseResult(store.revision(), ttlMillis);
     }
 
-    KvResult checkpoint(List<Remaining> times) {
+    public KvResult checkpoint(List<Remaining> times) {
         var ending = new Ending();
         for (var time : times) {
-            var lease = store.leases().get(time.id());
+            var lease = leases.get(time.id());
             if (lease == null || lease.renewals() != time.renewals()) {
                 continue;
             }
             if (time.millis() <= 0) {
                 ending.end(lease);
             } else if (!lease.hasEnded()) {
-                store.leases().set(lease.withRemaining(time.millis()));
+                leases.set(lease.withRemaining(time.millis()));
             }
         }
         return new LeaseResult(store.revision(), List.of());

@@ -70,10 +70,10 @@ public final class LeaseTable {
         if (entry == null) {
             entries.put(lease.id(), new Entry(lease));
         } else {
-            digest -= StateHash.of(entry.lease);
+            digest -= hash(entry.lease);
             entry.lease = lease;
         }
-        digest += StateHash.of(lease);
+        digest += hash(lease);
         listener.onTime(lease);
     }
 
@@ -81,13 +81,13 @@ public final class LeaseTable {
     void remove(long id) {
         var entry = entries.remove(id);
         if (entry != null) {
-            digest -= StateHash.of(entry.lease);
+            digest -= hash(entry.lease);
             listener.onEnd(id);
         }
     }
 
     /// Moves a key from one lease to another. 0 stands for none.
-    void move(Bytes key, long from, long to) {
+    public void move(Bytes key, long from, long to) {
         var left = entries.get(from);
         if (left != null && !left.keys.isEmpty()) {
             left.keys.remove(key);
@@ -102,17 +102,17 @@ public final class LeaseTable {
     }
 
     /// Removes all leases, and tells nobody.
-    void clear() {
+    public void clear() {
         entries.clear();
         digest = 0;
     }
 
     /// Replaces all leases. They have no keys yet.
-    void restore(Collection<Lease> leases) {
+    public void restore(Collection<Lease> leases) {
         clear();
         for (var lease : leases) {
             entries.put(lease.id(), new Entry(lease));
-            digest += StateHash.of(lease);
+            digest += hash(lease);
         }
         listener.onRestored(leases);
     }
@@ -120,5 +120,10 @@ public final class LeaseTable {
     /// A digest of all leases without their keys. Costs nothing.
     public long digest() {
         return digest;
+    }
+
+    private static long hash(Lease lease) {
+        var hash = StateHash.mix(lease.id(), lease.ttlMillis());
+        return StateHash.mix(StateHash.mix(hash, lease.remainingMillis()), lease.renewals());
     }
 }

@@ -64,6 +64,9 @@ public sealed interface Operation
     /// branch must not put a key twice, nor put and delete it ([Problem#DUPLICATE_KEY]).
     record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure)
             implements Operation {
+        /// Maximum nesting depth, including the outermost transaction. Part of the format.
+        public static final int DEPTH_MAX = 8;
+
         public Txn {
             compares = List.copyOf(compares);
             success = List.copyOf(success);

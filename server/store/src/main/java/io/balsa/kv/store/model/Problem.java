@@ -1,9 +1,5 @@
 package io.balsa.kv.store.model;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.auth.AuthEdit;
-import io.balsa.kv.store.codec.CommandFormat;
-
 /// Why a command or query was refused. Nothing has changed then.
 public enum Problem {
     KEY_NOT_PROVIDED(Category.INVALID, "key is not provided"),
@@ -21,9 +17,9 @@ public enum Problem {
     ANSWER_TOO_LARGE(
             Category.INVALID,
             "answer is too large: ask for less at a time, with a limit or a smaller range"),
-    /// See [KvStore#isFull].
+    /// See `KvStore.isFull`.
     STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
-    /// See [KvStore#version].
+    /// See `KvStore.version`.
     OLDER_MEMBERS(
             Category.CONFLICT,
             "some members do not know this command yet: upgrade all of them, and wait a second"),
@@ -34,7 +30,7 @@ public enum Problem {
     LEASE_TTL_TOO_LARGE(Category.OUT_OF_RANGE, "too large lease TTL"),
     FUTURE_REVISION(Category.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
     COMPACTED(Category.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
-    /// Nested more than [CommandFormat#DEPTH_MAX] deep.
+    /// Nested more than [Operation.Txn#DEPTH_MAX] deep.
     TOO_DEEP(Category.INVALID, "transactions are nested too deep"),
     USER_EMPTY(Category.UNAUTHENTICATED, "user name is empty"),
     USER_EXISTS(Category.CONFLICT, "user name already exists"),
@@ -48,7 +44,7 @@ public enum Problem {
     ROOT_ROLE_MISSING(Category.CONFLICT, "root user does not have root role"),
     /// The user or role is needed while permissions are asked for, or a permission is for no key.
     INVALID_AUTH_MANAGEMENT(Category.INVALID, "invalid auth management"),
-    /// More than [AuthEdit#EACH_MAX] users, roles, or permissions of a role.
+    /// More than `AuthEdit.EACH_MAX` users, roles, or permissions of a role.
     TOO_MANY_USERS(Category.INVALID, "too many users, roles or permissions: delete some"),
     PERMISSION_DENIED(Category.PERMISSION_DENIED, "permission denied"),
     /// The token was not made here, is too old, or is from before a change of the password.

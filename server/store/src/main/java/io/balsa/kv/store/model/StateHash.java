@@ -1,7 +1,5 @@
 package io.balsa.kv.store.model;
 
-import io.balsa.kv.store.lease.Lease;
-
 import java.util.zip.CRC32C;
 
 /// Hashes of the parts of a state. Their sum is a digest of the whole state, independent of its
@@ -23,11 +21,6 @@ public final class StateHash {
         var hash = mix((long) pair.key().size() << Integer.SIZE, checksum.getValue());
         hash = mix(mix(hash, pair.createRevision()), pair.modRevision());
         return mix(mix(hash, pair.version()), pair.lease());
-    }
-
-    static long of(Lease lease) {
-        return mix(
-                mix(mix(lease.id(), lease.ttlMillis()), lease.remainingMillis()), lease.renewals());
     }
 
     /// The hash of an answer that a session remembers.

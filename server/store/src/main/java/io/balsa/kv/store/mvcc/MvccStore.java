@@ -2,8 +2,8 @@ package io.balsa.kv.store.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseTable;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
@@ -23,10 +23,13 @@ import java.util.function.Consumer;
 ///
 /// [#commit] combines all changes since the last call into a revision. Only for one thread, except
 /// for the [KeyChangeLog] and the result of [#freeze].
-public final class MvccStore {
+public final class MvccStore implements LeaseCommands.Keys {
+    /// The revision of an empty store.
+    public static final long FIRST_REVISION = 1;
+
     private final OrderedStore latest;
     private final History history = new History();
-    private final KeyChangeLog log = new KeyChangeLog(NEVER_COMPACTED, KvStore.FIRST_REVISION);
+    private final KeyChangeLog log = new KeyChangeLog(NEVER_COMPACTED, FIRST_REVISION);
 
     private final UnstoredChanges unstored = new UnstoredChanges();
     private final LeaseTable leases = new LeaseTable();
@@ -34,7 +37,7 @@ public final class MvccStore {
     /// The changes since the last commit.
     private final List<KeyChange> changes = new ArrayList<>();
 
-    private long revision = KvStore.FIRST_REVISION;
+    private long revision = FIRST_REVISION;
     private long compactedRevision = NEVER_COMPACTED;
 
     /// As in etcd, where a new store can be compacted at revision 0.
@@ -48,6 +51,7 @@ public final class MvccStore {
     }
 
     /// The revision of the latest write, which may not be committed yet.
+    @Override
     public long revision() {
         return changes.isEmpty() ? revision : revision + 1;
     }
@@ -85,7 +89,7 @@ public final class MvccStore {
     ///
     /// @param value null to keep the present value
     /// @param lease null to keep the present lease
-    @Nullable KeyValue put(Bytes key, @Nullable Bytes value, @Nullable Long lease) {
+    public @Nullable KeyValue put(Bytes key, @Nullable Bytes value, @Nullable Long lease) {
         var at = revision + 1;
         var old = latest.get(key);
         var next = value != null ? value : requireNonNull(old).value();
@@ -101,7 +105,7 @@ public final class MvccStore {
     }
 
     /// Deletes a range, and returns its pairs in key order.
-    List<KeyValue> delete(KeyRange keys) {
+    public List<KeyValue> delete(KeyRange keys) {
         var deleted = new ArrayList<KeyValue>();
         latest.scan(keys, deleted::add);
         if (!deleted.isEmpty()) {
@@ -111,28 +115,12 @@ public final class MvccStore {
         return deleted;
     }
 
-    /// Ends a lease, and deletes its first keys in order. It is removed with its last key.
-    ///
-    /// @param bytesMax no further key is deleted after so many bytes
-    /// @return how many keys were deleted
-    public int revoke(Lease lease, int keysMax, long bytesMax) {
-        var before = latest.bytes();
-        var deleted = 0;
-        for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysMax)) {
-            if (before - latest.bytes() >= bytesMax) {
-                break;
-            }
-            var old = requireNonNull(latest.get(key));
-            latest.remove(key);
-            add(KeyValue.deleted(key, revision + 1), old);
-            deleted++;
-        }
-        if (leases.keys(lease.id(), Bytes.EMPTY, 1).isEmpty()) {
-            leases.remove(lease.id());
-        } else {
-            leases.set(lease.ended());
-        }
-        return deleted;
+    @Override
+    public long deleteKey(Bytes key) {
+        var old = requireNonNull(latest.get(key));
+        latest.remove(key);
+        add(KeyValue.deleted(key, revision + 1), old);
+        return old.bytes();
     }
 
     /// The pair after each change of a key since the last compaction, the latest first.
@@ -169,6 +157,7 @@ public final class MvccStore {
     }
 
     /// Creates a revision from the changes since the last call, if there are any.
+    @Override
     public void commit() {
         revision = revision();
         append(log);
@@ -237,7 +226,7 @@ public final class MvccStore {
 
         private Restoration(Revisions base) {
             var first = base.changesFrom();
-            restored = new KeyChangeLog(first, Math.max(first - 1, KvStore.FIRST_REVISION));
+            restored = new KeyChangeLog(first, Math.max(first - 1, FIRST_REVISION));
             compacted = base.compacted();
         }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param budget pays for each key that is read. When it is used up, scans end early, and counts
 ///   are wrong.
-record PastPairs(LatestPairs latest, History.Moment history, long revision, WorkBudget budget)
+public record PastPairs(
+        LatestPairs latest, History.Moment history, long revision, WorkBudget budget)
         implements OrderedPairs {
 
     @Override
@@ -56,7 +57,7 @@ record PastPairs(LatestPairs latest, History.Moment history, long revision, Work
     }
 
     /// An upper limit for the number of keys in a range. Cheap.
-    long countMax(KeyRange keys) {
+    public long countMax(KeyRange keys) {
         return latest.count(keys) + history.countMax(keys);
     }
 

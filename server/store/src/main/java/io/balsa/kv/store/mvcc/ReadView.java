@@ -1,11 +1,15 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.storage.LatestPairs;
 import io.balsa.kv.store.storage.OrderedPairs;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /// The readable state of a store at some moment: the latest pairs, and those of earlier revisions.
 ///
@@ -15,13 +19,13 @@ public record ReadView(
         LatestPairs latest, History.Moment history, long revision, long compactedRevision) {
 
     /// The reason why a range query outside a transaction cannot be answered, or null.
-    @Nullable Problem problem(RangeQuery query) {
+    public @Nullable Problem problem(RangeQuery query) {
         return query.revision() > 0 ? problemInTxn(query) : null;
     }
 
     /// The reason why a range query in a transaction cannot be answered, or null. As in etcd,
     /// negative revisions mean the latest one only outside transactions.
-    @Nullable Problem problemInTxn(RangeQuery query) {
+    public @Nullable Problem problemInTxn(RangeQuery query) {
         if (query.revision() > revision) {
             return Problem.FUTURE_REVISION;
         }
@@ -30,15 +34,21 @@ public record ReadView(
                 : null;
     }
 
-    /// The pairs at a revision that can be read.
-    OrderedPairs at(long revision) {
-        return new PastPairs(latest, history, revision, WorkBudget.unlimited());
+    /// Passes every key-value at a readable revision to `taker`, in key order.
+    public void forEachAt(long revision, Consumer<KeyValue> taker) {
+        new PastPairs(latest, history, revision, WorkBudget.unlimited())
+                .scan(
+                        KeyRange.ALL,
+                        pair -> {
+                            taker.accept(pair);
+                            return true;
+                        });
     }
 
     /// The pairs for a query, which must not have a problem.
     ///
     /// @param budget pays for each key that is read in addition to those in the answer
-    OrderedPairs at(RangeQuery query, WorkBudget budget) {
+    public OrderedPairs at(RangeQuery query, WorkBudget budget) {
         return query.revision() <= 0 || query.revision() >= revision
                 ? latest
                 : new PastPairs(latest, history, query.revision(), budget);

@@ -7,7 +7,7 @@ import io.balsa.kv.store.model.WorkLimits;
 import org.jspecify.annotations.Nullable;
 
 /// How much of its [WorkLimits] a request has left.
-final class WorkBudget {
+public final class WorkBudget {
     /// Loading so many bytes takes about as long as looking at another key on disk.
     private static final int LOADED_BYTES = 1_024;
 
@@ -17,35 +17,35 @@ final class WorkBudget {
     private long keys;
     private long answerBytes;
 
-    WorkBudget(long keys, long answerBytes) {
+    public WorkBudget(long keys, long answerBytes) {
         this.keys = keys;
         this.answerBytes = answerBytes;
     }
 
     /// For a transaction.
-    static WorkBudget of(WorkLimits limits) {
+    public static WorkBudget of(WorkLimits limits) {
         return new WorkBudget(limits.transactionKeysMax(), limits.answerBytesMax());
     }
 
     /// For requests that were checked before.
-    static WorkBudget unlimited() {
+    public static WorkBudget unlimited() {
         return of(WorkLimits.NONE);
     }
 
     /// Returns false if a limit is exceeded. The caller can stop then.
-    boolean look(long keys) {
+    public boolean look(long keys) {
         this.keys = left(this.keys, keys);
         return this.keys >= 0;
     }
 
     /// Returns false if a limit is exceeded. The caller can stop then.
-    boolean answer(long pairs, long bytes) {
+    public boolean answer(long pairs, long bytes) {
         answerBytes = left(answerBytes, pairs * PAIR_BYTES + bytes);
         return answerBytes >= 0;
     }
 
     /// A pair of this size is not in the answer after all. Only call it while there is no problem.
-    void takeBack(long bytes) {
+    public void takeBack(long bytes) {
         answerBytes += PAIR_BYTES + bytes;
     }
 
@@ -54,7 +54,7 @@ final class WorkBudget {
     }
 
     /// Which limit was exceeded, or null.
-    @Nullable Problem problem() {
+    public @Nullable Problem problem() {
         if (keys < 0) {
             return Problem.TOO_MANY_KEYS;
         }
@@ -63,7 +63,7 @@ final class WorkBudget {
 
     /// The cost of visiting a pair, in keys. A store on disk loads its value, needed or not, and
     /// all members must count the same.
-    static long cost(KeyValue pair) {
+    public static long cost(KeyValue pair) {
         return 1 + pair.bytes() / LOADED_BYTES;
     }
 }

@@ -1,6 +1,7 @@
-/// The ordered pairs, and how commands and queries run on them.
+/// Multi-version concurrency control: revisions, the history of each key, compaction, read views,
+/// and the change log that feeds watches.
 ///
-/// Start with [MemoryStore].
+/// Start with [MvccStore].
 @NullMarked
 package io.balsa.kv.store.mvcc;
 

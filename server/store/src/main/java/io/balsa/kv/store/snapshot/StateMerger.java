@@ -46,7 +46,7 @@ public final class StateMerger implements SnapshotMerger {
     }
 
     private void mergeAll(Supplier<InputStream> snapshot, OutputStream out) throws IOException {
-        var base = new StateReader(snapshot.get()).header().revisions();
+        var base = reader(snapshot).header().revisions();
         var last = forEachChange(snapshot, _ -> {});
         var revisions = last.revisions();
         var writer = new StateWriter(out);
@@ -66,9 +66,14 @@ public final class StateMerger implements SnapshotMerger {
         writer.flush();
     }
 
+    /// A member merges only snapshots that it has accepted, so any cluster version will do.
+    private static StateReader reader(Supplier<InputStream> snapshot) {
+        return new StateReader(snapshot.get(), Integer.MAX_VALUE);
+    }
+
     private static void forEachPair(Supplier<InputStream> snapshot, Consumer<KeyValue> taker)
             throws IOException {
-        var reader = new StateReader(snapshot.get());
+        var reader = reader(snapshot);
         reader.header();
         reader.pairs(taker);
     }
@@ -76,7 +81,7 @@ public final class StateMerger implements SnapshotMerger {
     /// Passes the changes of the state and of all deltas to `taker`. Returns the last header.
     private static StateHeader forEachChange(
             Supplier<InputStream> snapshot, Consumer<KeyValue> taker) throws IOException {
-        var reader = new StateReader(snapshot.get());
+        var reader = reader(snapshot);
         var last = reader.header();
         reader.pairs(_ -> {});
         reader.changes(taker);

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.snapshot;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.lease.Lease;
@@ -35,6 +34,7 @@ import java.util.function.Consumer;
 /// [#delta] and [#changes].
 final class StateReader {
     private final StateInput in;
+    private final int supportedVersion;
 
     /// For what is read seldom.
     private final DataInputStream data;
@@ -46,7 +46,9 @@ final class StateReader {
 
     private long lastRevision;
 
-    StateReader(InputStream stream) {
+    /// @param supportedVersion the highest cluster version to accept
+    StateReader(InputStream stream, int supportedVersion) {
+        this.supportedVersion = supportedVersion;
         in = new StateInput(stream);
         data = new DataInputStream(in);
     }
@@ -110,12 +112,12 @@ final class StateReader {
     /// @throws IOException when this program does not understand the version
     private int groupVersion() throws IOException {
         var groupVersion = version > StateWriter.WITHOUT_GROUP_VERSION ? in.readInt() : 0;
-        if (groupVersion < 0 || groupVersion > KvStore.VERSION) {
+        if (groupVersion < 0 || groupVersion > supportedVersion) {
             throw new IOException(
                     ("the snapshot is of a group that uses version %d of commands, and this"
                                     + " program understands version %d: install the version of"
                                     + " Balsa that the others have")
-                            .formatted(groupVersion, KvStore.VERSION));
+                            .formatted(groupVersion, supportedVersion));
         }
         return groupVersion;
     }

@@ -14,14 +14,18 @@ public final class StateRestoration {
 
     /// Replaces the content of `store`, and returns what else the snapshot holds.
     ///
+    /// @param supportedVersion the highest cluster version to accept
     /// @param beforePublishing is called before readers of the change log see the new content
     /// @throws IOException when no store can have written the snapshot. For a delta, the message
     ///   begins with `SNAPSHOT_INSTALL_DELTA_DECODE` or `SNAPSHOT_INSTALL_DELTA_APPLY_DECODE`
     public static StateHeader restore(
-            InputStream snapshot, MvccStore store, Consumer<StateHeader> beforePublishing)
+            InputStream snapshot,
+            MvccStore store,
+            int supportedVersion,
+            Consumer<StateHeader> beforePublishing)
             throws IOException {
         try {
-            var reader = new StateReader(snapshot);
+            var reader = new StateReader(snapshot, supportedVersion);
             var header = reader.header();
             var restored =
                     store.restore(

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.snapshot;
 
-import io.balsa.kv.store.FrozenContent;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.ReadView;
 import io.balsa.raft.node.StateView;
@@ -17,8 +16,7 @@ public record WholeState(StateHeader header, ReadView view, KeyChangeLog changes
     public void writeTo(OutputStream out) throws IOException {
         var writer = new StateWriter(out);
         writer.header(header);
-        var content = new FrozenContent(view, changes, header.leases(), header.auth());
-        writer.list(content::pairs);
+        writer.list(taker -> view.forEachAt(view.compactedRevision(), taker));
         writer.list(taker -> changes.forEach(header.revisions().changesFrom(), taker));
         writer.flush();
     }

@@ -1,9 +1,8 @@
 package io.balsa.kv.store.storage;
 
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.mvcc.PastPairs;
 
-/// The latest pairs at some moment, from which [PastPairs] computes earlier states.
+/// The latest pairs at some moment, from which `PastPairs` computes earlier states.
 public interface LatestPairs extends OrderedPairs {
     /// The number of keys in a range that were not written after `revision`. Cheap if few were.
     long countUntil(long revision, KeyRange keys);

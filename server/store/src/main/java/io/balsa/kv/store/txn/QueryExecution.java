@@ -44,7 +44,7 @@ public final class QueryExecution {
         return problem == null ? result : new Rejected(view.revision(), problem);
     }
 
-    /// The latest changes of a key: see [io.balsa.kv.store.KvStore#history].
+    /// The latest changes of a key: see `KvStore.history`.
     public static KvResult history(MvccStore store, Bytes key, int changesMax, WorkLimits limits) {
         var changes = store.history(key, changesMax + 1);
         var more = changes.size() > changesMax;

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.txn;
 
-import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out one command that keeps the [CommandRules]. First it checks the command against the
+/// Carries out one command that keeps the `CommandRules`. First it checks the command against the
 /// store's content and its limits. Then it writes. Once it has begun to write, nothing can fail.
 public final class WriteExecution {
     private final MvccStore store;
