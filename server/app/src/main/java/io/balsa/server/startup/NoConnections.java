@@ -22,9 +22,9 @@ final class NoConnections implements TransportProtocol {
     }
 
     @Override
-    public Listening listen(
+    public Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams) {
-        return new Listening() {
+        return new Acceptor() {
             @Override
             public int port() {
                 return 0;
@@ -38,11 +38,12 @@ final class NoConnections implements TransportProtocol {
     }
 
     @Override
-    public Dialled dial(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
-        return new Dialled() {
+    public OutboundStream dial(
+            InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
+        return new OutboundStream() {
             @Override
-            public void open(Answers answers) {
-                answers.onClosed("this member opens no connections");
+            public void open(StreamListener listener) {
+                listener.onClosed("this member opens no connections");
             }
 
             @Override
