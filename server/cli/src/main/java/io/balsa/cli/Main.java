@@ -18,7 +18,6 @@ import io.balsa.cli.keys.DelCommand;
 import io.balsa.cli.keys.GetCommand;
 import io.balsa.cli.keys.HistoryCommand;
 import io.balsa.cli.keys.PutCommand;
-import io.balsa.cli.keys.QuickGet;
 import io.balsa.cli.keys.RangeCommand;
 import io.balsa.cli.keys.TxnCommand;
 import io.balsa.cli.keys.WatchKeysCommand;
@@ -146,11 +145,6 @@ public final class Main {
                                             .formatted(argument));
                     return tell(failure.remedy("Set LC_ALL=C.UTF-8."), commandLine(), given);
                 }
-            }
-            var value = QuickGet.value(given);
-            if (value != null) {
-                System.out.println(value);
-                return ExitCode.OK;
             }
             var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
             var line = commandLine(given);

@@ -20,7 +20,7 @@ import java.util.List;
 /// The options for which members to ask and how to connect to them.
 public final class ConnectionOptions {
     /// Where the members of `balsa demo` listen.
-    public static final String DEFAULT = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
+    private static final String DEFAULT = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
 
     /// The number of members that get a chance within the time of a call.
     private static final int TRIES = 3;
