@@ -50,7 +50,10 @@ import java.util.Map;
 /// The command `balsa`.
 @Command(
         name = "balsa",
-        description = "A replicated key-value store that keeps what it acknowledged.",
+        description = {
+            "A strongly consistent, etcd-compatible key-value store.",
+            "Connection options (--endpoints, --user, ...) may precede or follow the command."
+        },
         scope = ScopeType.INHERIT,
         versionProvider = Main.Version.class,
         synopsisSubcommandLabel = "COMMAND",
@@ -149,17 +152,22 @@ public final class Main {
             var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
             var line = commandLine(given);
             libraries.join();
-            return line.execute(arguments);
+            return execute(line, given);
         } catch (Error | InterruptedException failure) {
             failure.printStackTrace();
             return ExitCode.FAILED;
         }
     }
 
+    /// Runs the command that the arguments name, and returns its exit code.
+    static int execute(CommandLine line, List<String> arguments) {
+        return line.execute(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
+    }
+
     /// The command line for these arguments. If they name a command, it has no other, because to
     /// build all of them takes longer than most commands.
     static CommandLine commandLine(List<String> arguments) {
-        var name = arguments.isEmpty() ? "" : arguments.getFirst();
+        var name = GlobalOptions.commandName(arguments);
         var named = COMMANDS.stream().filter(command -> command.getKey().equals(name)).toList();
         var isOneEnough =
                 named.size() == 1 && named.getFirst().getValue() != CompletionCommand.class;

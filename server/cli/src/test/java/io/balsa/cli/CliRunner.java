@@ -14,19 +14,18 @@ public final class CliRunner {
 
     /// Runs a command while another thread reads its output. Returns the exit code.
     public static int runInto(Writer reader, String... arguments) {
-        return Main.commandLine(List.of(arguments))
-                .setOut(new PrintWriter(reader))
-                .execute(arguments);
+        var line = Main.commandLine(List.of(arguments)).setOut(new PrintWriter(reader));
+        return Main.execute(line, List.of(arguments));
     }
 
     public static Outcome run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        var exitCode =
+        var line =
                 Main.commandLine(List.of(arguments))
                         .setOut(new PrintWriter(out))
-                        .setErr(new PrintWriter(err))
-                        .execute(arguments);
+                        .setErr(new PrintWriter(err));
+        var exitCode = Main.execute(line, List.of(arguments));
         return new Outcome(exitCode, out.toString(), err.toString());
     }
 }

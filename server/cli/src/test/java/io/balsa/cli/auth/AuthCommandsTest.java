@@ -35,6 +35,7 @@ class AuthCommandsTest {
         assertThat(nobody.err()).contains("--user");
         does("put", "a/1", "x", "--user", "ann:word");
         assertThat(run("get", "a/1", "--user", "ann:word").out()).isEqualTo("x\n");
+        assertThat(run("--user", "ann:word", "get", "a/1").out()).isEqualTo("x\n");
         var denied = run("put", "b", "x", "--user", "ann:word");
         assertThat(denied.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(denied.err()).contains("permission denied");

@@ -1,0 +1,73 @@
+package io.balsa.cli;
+
+import io.balsa.cli.member.ClientCommandOptions;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Accepts the [ClientCommandOptions] before the command, as etcdctl does: `balsa --user ann get
+/// foo` means `balsa get --user ann foo`.
+///
+/// The options are moved instead of being inherited from the root command, so commands that have no
+/// use for them, such as `serve`, still reject them.
+final class GlobalOptions {
+    private GlobalOptions() {}
+
+    /// The first argument after the leading global options; empty if there is none.
+    static String commandName(List<String> arguments) {
+        var index = skip(arguments, 0);
+        return index < arguments.size() ? arguments.get(index) : "";
+    }
+
+    /// Moves the global options to directly after the innermost subcommand. If there is no such
+    /// subcommand, drops them, so that the error is about the command and not about an option.
+    static List<String> moveAfterCommand(CommandLine root, List<String> arguments) {
+        var result = new ArrayList<String>();
+        var options = new ArrayList<String>();
+        var index = 0;
+        var command = root;
+        while (command != null && !command.getSubcommands().isEmpty()) {
+            var end = skip(arguments, index);
+            options.addAll(arguments.subList(index, end));
+            if (end == arguments.size()) {
+                return result;
+            }
+            result.add(arguments.get(end));
+            command = command.getSubcommands().get(arguments.get(end));
+            index = end + 1;
+        }
+        if (command != null) {
+            result.addAll(options);
+        }
+        result.addAll(arguments.subList(index, arguments.size()));
+        return result;
+    }
+
+    /// The index of the first argument, from `start` on, that is not part of a global option.
+    private static int skip(List<String> arguments, int start) {
+        var index = start;
+        while (index < arguments.size() && arguments.get(index).startsWith("-")) {
+            var length = length(arguments.get(index));
+            if (length == 0) {
+                break;
+            }
+            index += length;
+        }
+        return Math.min(index, arguments.size());
+    }
+
+    /// How many arguments the option spans, including its value; 0 if it is not a global option.
+    private static int length(String argument) {
+        var isShort = argument.matches("-[^-].*");
+        var name = isShort ? argument.substring(0, 2) : argument.split("=", 2)[0];
+        var spec = CommandSpec.forAnnotatedObject(new ClientCommandOptions());
+        var option = spec.optionsMap().get(name);
+        if (option == null) {
+            return 0;
+        }
+        return name.equals(argument) ? 1 + option.arity().min() : 1;
+    }
+}
