@@ -33,7 +33,7 @@ class JsonFailuresTest {
         assertThat(failure.get("code").asText()).isEqualTo("usage");
         assertThat(failure.get("exit_code").asInt()).isEqualTo(2);
         assertThat(failure.get("member").isNull()).isTrue();
-        assertThat(failure.get("remedy").asText()).contains("--help'");
+        assertThat(failure.get("hint").asText()).contains("--help'");
     }
 
     @Test
@@ -53,7 +53,7 @@ class JsonFailuresTest {
             assertThat(failure.get("member").asText()).isEqualTo(nobody);
             assertThat(failure.get("exit_code").asInt()).isEqualTo(3);
             assertThat(failure.get("message").asText()).contains(nobody + ": connection refused");
-            assertThat(failure.get("remedy").asText()).contains("--endpoints");
+            assertThat(failure.get("hint").asText()).contains("--endpoints");
         }
     }
 
@@ -65,7 +65,7 @@ class JsonFailuresTest {
                 failure(CliRunner.run("cluster", "promote", "9", "-o", "json", "-e", endpoint));
         assertThat(unknown.get("code").asText()).isEqualTo("unknown_member");
         assertThat(unknown.get("member").asText()).isEqualTo(endpoint);
-        assertThat(unknown.get("remedy").asText()).contains("lists the members");
+        assertThat(unknown.get("hint").asText()).contains("lists the members");
         assertThat(unknown.get("may_have_happened").asBoolean()).isFalse();
 
         var missing = CliRunner.run("get", "k", "-o", "json", "-e", endpoint);
@@ -75,7 +75,7 @@ class JsonFailuresTest {
 
         var other =
                 CliRunner.run("cas", "k", "v", "--if-version", "2", "-o", "json", "-e", endpoint);
-        assertThat(Json.parse(other.err()).get("code").asText()).isEqualTo("not_as_expected");
+        assertThat(Json.parse(other.err()).get("code").asText()).isEqualTo("compare_failed");
         assertThat(Json.parse(other.out()).get("succeeded").asBoolean()).isFalse();
     }
 

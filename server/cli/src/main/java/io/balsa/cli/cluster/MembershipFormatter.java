@@ -112,7 +112,7 @@ final class MembershipFormatter {
                 object.put("matched_index", follower.getMatchedIndex());
                 object.put("state", phase(follower));
                 if (follower.hasHeardMsAgo()) {
-                    object.put("heard_ms_ago", follower.getHeardMsAgo());
+                    object.put("last_contact_ms", follower.getHeardMsAgo());
                 }
             }
         }

@@ -26,7 +26,7 @@ public final class ConfigOptions {
 
     @Option(
             names = "--data-dir",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description = "node.data_dir: holds all its data; DATA_DIR")
     private @Nullable String dataDirectory;
 

@@ -53,7 +53,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--data-dir",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description = "Keep the data here, and continue with it (default: a temporary folder).")
     private @Nullable Path dataDirectory;
 

@@ -42,7 +42,7 @@ import java.util.concurrent.Callable;
         })
 public final class CasCommand implements Callable<Integer> {
     static final CommandLineFailure.Story NOT_AS_EXPECTED =
-            new CommandLineFailure.Story("not_as_expected", null, "", false);
+            new CommandLineFailure.Story("compare_failed", null, "", false);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 

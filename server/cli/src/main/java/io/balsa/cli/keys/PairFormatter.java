@@ -93,7 +93,7 @@ final class PairFormatter {
         json.put("revision", page.origin().revision());
         json.put("count", page.count());
         json.put("more", page.more());
-        var keyValues = json.putArray("pairs");
+        var keyValues = json.putArray("kvs");
         page.keyValues().forEach(pair -> put(keyValues.addObject(), pair, part));
         return Json.text(json) + "\n";
     }

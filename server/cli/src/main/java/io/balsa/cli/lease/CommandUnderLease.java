@@ -66,7 +66,7 @@ public record CommandUnderLease(
             throw CommandLineFailure.of(
                     NO_COMMAND,
                     "cannot run %s: %s".formatted(command.getFirst(), failure.getMessage()),
-                    new CommandLineFailure.Story("no_command", null, "", false),
+                    new CommandLineFailure.Story("command_not_found", null, "", false),
                     failure);
         }
     }

@@ -64,7 +64,7 @@ public final class CommandLineFailure extends RuntimeException {
 
     /// Nothing was changed, and it may work in a moment.
     public static CommandLineFailure notNow(String message) {
-        return new CommandLineFailure(ExitCode.NOT_NOW, message, new Story("not_now"), null);
+        return new CommandLineFailure(ExitCode.NOT_NOW, message, new Story("unavailable"), null);
     }
 
     /// The same failure, with what to do about it.
@@ -100,7 +100,7 @@ public final class CommandLineFailure extends RuntimeException {
                 .put("exit_code", exitCode)
                 .put("message", getMessage())
                 .put("member", story.member)
-                .put("remedy", story.remedy)
+                .put("hint", story.remedy)
                 .put("may_have_happened", story.mayHaveHappened)
                 .toString();
     }

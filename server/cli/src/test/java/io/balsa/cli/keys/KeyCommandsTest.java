@@ -215,7 +215,7 @@ class KeyCommandsTest {
                           "revision" : 2,
                           "count" : 1,
                           "more" : false,
-                          "pairs" : [ {
+                          "kvs" : [ {
                             "key" : "a",
                             "value" : "x",
                             "version" : 1,
