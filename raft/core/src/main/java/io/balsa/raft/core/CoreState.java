@@ -140,7 +140,7 @@ final class CoreState {
     }
 
     /// There was a leader at `time`.
-    void hear(long time) {
+    void recordLeaderContact(long time) {
         heardAt = Math.max(heardAt, Math.min(time, now));
     }
 
@@ -224,7 +224,7 @@ final class CoreState {
     }
 
     private void configure(long term, Membership membership) {
-        outbox.answer(new Effect.Configure(log.append(term, membership), membership));
+        outbox.emit(new Effect.Configure(log.append(term, membership), membership));
     }
 
     /// Adds the entries of `slice`, whose previous entry is in the log. Drops entries that
@@ -246,7 +246,7 @@ final class CoreState {
         check(snapshot.last().index() > commit, "a snapshot never takes a member back (§7)");
         var superseded = installation.begin(snapshot);
         if (superseded != null) {
-            outbox.answer(new Effect.DiscardSnapshot(superseded));
+            outbox.emit(new Effect.DiscardSnapshot(superseded));
         }
         durability.truncateAfter(commit);
         log.reset(snapshot);
@@ -257,7 +257,7 @@ final class CoreState {
     void purge(long index) {
         check(index <= commit, "only what is committed is purged");
         log.purge(index);
-        outbox.answer(new Effect.Purge(log.base()));
+        outbox.emit(new Effect.Purge(log.base()));
     }
 
     private void truncateAfter(long index) {

@@ -16,7 +16,7 @@ final class Election {
                         ? FollowerState.NOBODY_COUNTS_ON_IT
                         : state.now() + state.timing().electionMinNanos();
         state.become(
-                FollowerState.nobody(
+                FollowerState.leaderless(
                         state.now() + state.campaignPolicy().electionTimeout(), loyalUntil));
     }
 
@@ -26,7 +26,7 @@ final class Election {
                     endSilence();
             case CandidateState candidateState when candidateState.isTimeToRetry(state.now()) ->
                     endSilence();
-            case LeaderState leaderState when leaderState.isOver() -> stepDown();
+            case LeaderState leaderState when leaderState.mustStepDown() -> stepDown();
             case FollowerState _, CandidateState _, LeaderState _ -> {}
         }
     }
@@ -43,10 +43,10 @@ final class Election {
         if (state.roleState() instanceof FollowerState followerState) {
             followerState.postponeCampaign(later);
         } else {
-            state.become(FollowerState.nobody(later, FollowerState.NOBODY_COUNTS_ON_IT));
+            state.become(FollowerState.leaderless(later, FollowerState.NOBODY_COUNTS_ON_IT));
         }
         if (state.campaignPolicy().membershipStatus() != MembershipStatus.REMOVED) {
-            askVoters(question());
+            askVoters(preVoteRequest());
         }
     }
 
@@ -60,10 +60,10 @@ final class Election {
             standForElection(false);
             return;
         }
-        askVoters(question());
+        askVoters(preVoteRequest());
     }
 
-    private Message question() {
+    private Message preVoteRequest() {
         return new Message.RequestPreVote(state.term() + 1, state.log().lastEntry());
     }
 
@@ -100,10 +100,10 @@ final class Election {
                         state.term(), state.log().lastEntry(), transfer, state.unprovenId()));
     }
 
-    private void askVoters(Message question) {
+    private void askVoters(Message request) {
         for (var voter : state.membership().voters()) {
             if (!voter.equals(state.self())) {
-                state.outbox().send(voter, question);
+                state.outbox().send(voter, request);
             }
         }
     }
@@ -264,7 +264,7 @@ final class Election {
 
     /// Must a member enter the later term of this message? Not for a pre-vote, because its sender
     /// has not entered that term yet; and not for a request for votes before the check of loyalty.
-    static boolean binds(Message message) {
+    static boolean advancesTerm(Message message) {
         return switch (message) {
             case Message.RequestPreVote _,
                     Message.PreVote _,
@@ -300,9 +300,9 @@ final class Election {
     void stepDown() {
         state.become(
                 state.roleState() instanceof FollowerState followerState
-                        ? FollowerState.nobody(
+                        ? FollowerState.leaderless(
                                 followerState.campaignAt(), followerState.loyalUntil())
-                        : FollowerState.nobody(
+                        : FollowerState.leaderless(
                                 state.now() + state.campaignPolicy().electionTimeout(),
                                 FollowerState.NOBODY_COUNTS_ON_IT));
     }

@@ -18,14 +18,14 @@ final class FollowerLogTrust {
     /// first heard, after a quorum has confirmed that this member still led then. Repeats the
     /// message with heartbeats. Returns whether the follower should be asked at once for a new
     /// answer.
-    boolean prove(MemberId member, Progress follower, boolean isAsked) {
+    boolean prove(MemberId member, Progress follower, boolean withHeartbeat) {
         var unproven = follower.unproven();
         if (!unproven.hasCaughtUp() || !unproven.isConfirmedBy(followers.stampOfQuorum())) {
             return false;
         }
-        var isFirst = !unproven.isTold();
-        if (isFirst || isAsked) {
-            state.outbox().send(member, unproven.tell(state.term()));
+        var isFirst = !unproven.isNotified();
+        if (isFirst || withHeartbeat) {
+            state.outbox().send(member, unproven.provenMessage(state.term()));
         }
         return isFirst;
     }
@@ -45,7 +45,7 @@ final class FollowerLogTrust {
     private void isolate(MemberId member, Progress follower, EntryId found) {
         var acknowledged = follower.matched();
         follower.isolate();
-        state.outbox().answer(new Effect.ReportRevert(member, acknowledged, found));
+        state.outbox().emit(new Effect.ReportRevert(member, acknowledged, found));
         remind(member);
     }
 
@@ -77,7 +77,7 @@ final class FollowerLogTrust {
         var follower = followers.of(member);
         if (follower == null) {
             var reason = new ChangeRejection.UnknownMember(member);
-            state.outbox().answer(new Effect.RejectChange(event.change(), reason));
+            state.outbox().emit(new Effect.RejectChange(event.change(), reason));
             return;
         }
         if (!event.allowed()) {
@@ -87,7 +87,7 @@ final class FollowerLogTrust {
         } else {
             state.allowedReverts().add(member);
         }
-        state.outbox().answer(new Effect.RevertNoted(event.change()));
+        state.outbox().emit(new Effect.RevertNoted(event.change()));
     }
 
     private void readmit(MemberId member, Progress follower) {
@@ -106,7 +106,7 @@ final class FollowerLogTrust {
         /// was restarted. Late answers still contain it after the end.
         private long id = Message.NO_UNPROVEN_ID;
 
-        private boolean isOver = true;
+        private boolean isProven = true;
 
         /// The stamp of the last message before its first answer, and the index up to which it must
         /// have the log.
@@ -118,11 +118,11 @@ final class FollowerLogTrust {
         private long held;
 
         private boolean isRoundWanted;
-        private boolean isTold;
+        private boolean isNotified;
 
         /// May the follower have lost something, as far as is known now?
         boolean isSo() {
-            return !isOver;
+            return !isProven;
         }
 
         /// The follower has answered. Returns false if the answer was sent before the follower
@@ -131,7 +131,7 @@ final class FollowerLogTrust {
         /// @param sentStamp the stamp of the last message to it
         /// @param needed everything that is committed, this leader's first entry, and everything
         ///   that the follower has acknowledged to this leader
-        boolean hear(Message.Acknowledgement answer, long sentStamp, long needed) {
+        boolean onResponse(Message.Acknowledgement answer, long sentStamp, long needed) {
             if (answer.unprovenId() == id) {
                 held = Math.max(held, answer.matched());
                 return true;
@@ -139,8 +139,8 @@ final class FollowerLogTrust {
             if (isOfFormerRun(answer)) {
                 return false;
             }
-            isOver = answer.unprovenId() == Message.NO_UNPROVEN_ID;
-            if (!isOver) {
+            isProven = answer.unprovenId() == Message.NO_UNPROVEN_ID;
+            if (!isProven) {
                 begin(answer, sentStamp, needed);
             }
             return true;
@@ -152,7 +152,7 @@ final class FollowerLogTrust {
             var isOfSnapshot = answer.stamp() == Message.NO_STAMP;
             return id != Message.NO_UNPROVEN_ID
                     && answer.stamp() <= sinceStamp
-                    && !(isOver && isOfSnapshot);
+                    && !(isProven && isOfSnapshot);
         }
 
         private void begin(Message.Acknowledgement answer, long sentStamp, long needed) {
@@ -161,7 +161,7 @@ final class FollowerLogTrust {
             sinceStamp = sentStamp;
             this.needed = needed;
             isRoundWanted = true;
-            isTold = false;
+            isNotified = false;
         }
 
         /// Does the follower have everything that it may have forgotten, if this leader still
@@ -183,20 +183,20 @@ final class FollowerLogTrust {
         }
 
         /// The message that tells the follower that it is proven.
-        Message.Proven tell(long term) {
-            isTold = true;
+        Message.Proven provenMessage(long term) {
+            isNotified = true;
             return new Message.Proven(term, id);
         }
 
         /// Was the follower told that it is proven?
-        boolean isTold() {
-            return isTold;
+        boolean isNotified() {
+            return isNotified;
         }
 
         /// The follower is isolated. If it comes back, it starts as unproven again.
         void forget() {
             id = Message.NO_UNPROVEN_ID;
-            isOver = true;
+            isProven = true;
         }
     }
 }

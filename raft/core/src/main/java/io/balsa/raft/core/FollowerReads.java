@@ -11,8 +11,8 @@ import java.util.TreeMap;
 final class FollowerReads {
     private final CoreState state;
     private final MemberId leader;
-    private final Line byQuorum = new Line(false);
-    private final Line byLease = new Line(true);
+    private final ReadQueue byQuorum = new ReadQueue(false);
+    private final ReadQueue byLease = new ReadQueue(true);
 
     FollowerReads(CoreState state, MemberId leader) {
         this.state = state;
@@ -33,12 +33,12 @@ final class FollowerReads {
     /// An answer also serves earlier questions, because its index includes everything that was
     /// committed since. But an answer that a lease has confirmed does not serve reads that need a
     /// quorum.
-    void onAnswer(long question, long index) {
-        if (byQuorum.asked.containsKey(question)) {
-            byQuorum.answer(question, index);
-            byLease.answer(question, index);
-        } else if (byLease.asked.containsKey(question)) {
-            byLease.answer(question, index);
+    void onAnswer(long requestId, long index) {
+        if (byQuorum.inFlight.containsKey(requestId)) {
+            byQuorum.complete(requestId, index);
+            byLease.complete(requestId, index);
+        } else if (byLease.inFlight.containsKey(requestId)) {
+            byLease.complete(requestId, index);
         }
     }
 
@@ -52,57 +52,58 @@ final class FollowerReads {
     }
 
     /// The reads of one kind.
-    private final class Line {
+    private final class ReadQueue {
         private final boolean lease;
         private final List<Long> collected = new ArrayList<>();
-        private final SortedMap<Long, List<Long>> asked = new TreeMap<>();
+        private final SortedMap<Long, List<Long>> inFlight = new TreeMap<>();
         private long retryAt;
 
-        Line(boolean lease) {
+        ReadQueue(boolean lease) {
             this.lease = lease;
         }
 
         void flush() {
             if (!collected.isEmpty()) {
-                var question = state.freshNumber();
-                asked.put(question, List.copyOf(collected));
+                var requestId = state.freshNumber();
+                inFlight.put(requestId, List.copyOf(collected));
                 collected.clear();
-                ask(question);
-            } else if (!asked.isEmpty() && state.now() >= retryAt) {
-                ask(asked.lastKey());
+                sendRequest(requestId);
+            } else if (!inFlight.isEmpty() && state.now() >= retryAt) {
+                sendRequest(inFlight.lastKey());
             }
         }
 
-        private void ask(long question) {
+        private void sendRequest(long requestId) {
             retryAt = state.now() + state.timing().heartbeatNanos();
             var proven = !state.ballot().unproven();
-            var message = new Message.RequestReadIndex(state.term(), question, lease, proven);
+            var message = new Message.RequestReadIndex(state.term(), requestId, lease, proven);
             state.outbox().send(leader, message);
         }
 
         /// Answers everything that was asked up to `question`.
-        void answer(long question, long index) {
-            var answered = asked.headMap(question + 1);
-            answered.values()
+        void complete(long requestId, long index) {
+            var completed = inFlight.headMap(requestId + 1);
+            completed
+                    .values()
                     .forEach(reads ->
                             reads.forEach(
-                                    read -> state.outbox().answer(new Effect.ReadAt(read, index))));
-            answered.clear();
+                                    read -> state.outbox().emit(new Effect.ReadAt(read, index))));
+            completed.clear();
         }
 
         long deadline() {
-            return asked.isEmpty() ? Long.MAX_VALUE : retryAt;
+            return inFlight.isEmpty() ? Long.MAX_VALUE : retryAt;
         }
 
         void refuseAll() {
             collected.forEach(this::refuse);
-            asked.values().forEach(reads -> reads.forEach(this::refuse));
+            inFlight.values().forEach(reads -> reads.forEach(this::refuse));
             collected.clear();
-            asked.clear();
+            inFlight.clear();
         }
 
         private void refuse(long read) {
-            state.outbox().answer(new Effect.RejectRead(read, new Rejection.NotLeader(null)));
+            state.outbox().emit(new Effect.RejectRead(read, new Rejection.NotLeader(null)));
         }
     }
 }

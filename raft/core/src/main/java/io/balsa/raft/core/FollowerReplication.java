@@ -102,7 +102,7 @@ final class FollowerReplication {
         check(!(state.roleState() instanceof LeaderState), "one leader per term (§5.2)");
         if (state.roleState() instanceof FollowerState followerState
                 && leader.equals(followerState.leader())) {
-            followerState.hear(state);
+            followerState.onLeaderContact(state);
             return followerState;
         }
         check(

@@ -20,12 +20,12 @@ final class FollowerState implements RoleState {
 
     /// The state before the member is started.
     static FollowerState atRest() {
-        return nobody(Long.MAX_VALUE, NOBODY_COUNTS_ON_IT);
+        return leaderless(Long.MAX_VALUE, NOBODY_COUNTS_ON_IT);
     }
 
     /// Waits for a leader, and campaigns if there is none by `campaignAt`. Until `loyalUntil`, the
     /// member is loyal to a leader of an earlier term or run.
-    static FollowerState nobody(long campaignAt, long loyalUntil) {
+    static FollowerState leaderless(long campaignAt, long loyalUntil) {
         var waiting = new FollowerState(null, null);
         waiting.campaignAt = campaignAt;
         waiting.loyalUntil = loyalUntil;
@@ -34,7 +34,7 @@ final class FollowerState implements RoleState {
 
     static FollowerState of(MemberId leader, CoreState state) {
         var followerState = new FollowerState(leader, new FollowerReads(state, leader));
-        followerState.hear(state);
+        followerState.onLeaderContact(state);
         return followerState;
     }
 
@@ -57,8 +57,8 @@ final class FollowerState implements RoleState {
     }
 
     /// The leader has sent a message.
-    void hear(CoreState state) {
-        state.hear(state.now());
+    void onLeaderContact(CoreState state) {
+        state.recordLeaderContact(state.now());
         loyalUntil = state.now() + state.timing().electionMinNanos();
         campaignAt = state.now() + state.campaignPolicy().electionTimeout();
     }

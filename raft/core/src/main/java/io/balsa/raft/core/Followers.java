@@ -27,7 +27,7 @@ final class Followers {
         this.state = state;
         firstIndexOfTerm = state.log().lastIndex() + 1;
         admit(state.committedMembership().membership());
-        adapt();
+        onMembershipChanged();
     }
 
     private void admit(Membership membership) {
@@ -40,7 +40,7 @@ final class Followers {
     }
 
     /// The membership has changed.
-    void adapt() {
+    void onMembershipChanged() {
         var effective = state.effectiveMembership();
         admit(effective.membership());
         var members = effective.membership().members();
@@ -54,12 +54,12 @@ final class Followers {
     /// Drops removed members that know of their removal, or had enough time to learn it.
     ///
     /// @param stamp the stamp of the next messages
-    void dismiss(long stamp) {
+    void dropRemoved(long stamp) {
         if (leaving.isEmpty()) {
             return;
         }
         leaving.forEach((member, notice) -> {
-            if (notice.isOver(requireNonNull(progress.get(member)), stamp, state)) {
+            if (notice.isDone(requireNonNull(progress.get(member)), stamp, state)) {
                 end(member, requireNonNull(progress.remove(member)));
             }
         });
@@ -73,7 +73,7 @@ final class Followers {
 
     private void end(MemberId member, Progress follower) {
         if (follower.awaitsSnapshot()) {
-            state.outbox().answer(new Effect.CancelSnapshot(member));
+            state.outbox().emit(new Effect.CancelSnapshot(member));
         }
     }
 
@@ -95,17 +95,17 @@ final class Followers {
     }
 
     /// The progress of `member`, if its answer to a message with this stamp counts; otherwise null.
-    @Nullable Progress believed(MemberId member, long stamp) {
+    @Nullable Progress ofCurrent(MemberId member, long stamp) {
         var follower = progress.get(member);
-        return follower != null && follower.believes(stamp) ? follower : null;
+        return follower != null && follower.accepts(stamp) ? follower : null;
     }
 
     /// The progress of `member`, which has acknowledged entries; null if this must be ignored.
-    @Nullable Progress heard(MemberId member, Message.Acknowledgement answer) {
+    @Nullable Progress onResponse(MemberId member, Message.Acknowledgement answer) {
         var follower = progress.get(member);
         return follower != null
                         && answer.matched() <= state.log().lastIndex()
-                        && follower.hear(
+                        && follower.onResponse(
                                 answer, Math.max(firstIndexOfTerm, state.commit()), state.now())
                 ? follower
                 : null;
@@ -261,7 +261,7 @@ final class Followers {
         }
 
         /// Does the member know, or is it time to give up? Messages stamped `stamp` go out next.
-        boolean isOver(Progress follower, long stamp, CoreState state) {
+        boolean isDone(Progress follower, long stamp, CoreState state) {
             if (state.commit() < removedAt) {
                 return false;
             }

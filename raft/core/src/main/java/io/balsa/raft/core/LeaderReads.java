@@ -23,16 +23,16 @@ final class LeaderReads {
 
     /// Reads that came before this leader's first entry was committed. Until then, it may not know
     /// what earlier leaders committed.
-    private final ArrayDeque<Question> early = new ArrayDeque<>();
+    private final ArrayDeque<ReadRequest> early = new ArrayDeque<>();
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private long roundStamp = Long.MIN_VALUE;
     private long confirmedStamp = Long.MIN_VALUE;
 
     /// A read of this member, or of the follower `asker`.
-    private record Question(long read, @Nullable MemberId asker) {}
+    private record ReadRequest(long read, @Nullable MemberId requester) {}
 
-    private record Waiting(Question question, long index, long stamp) {}
+    private record Waiting(ReadRequest request, long index, long stamp) {}
 
     LeaderReads(CoreState state, LeaderState leaderState) {
         this.state = state;
@@ -40,26 +40,26 @@ final class LeaderReads {
     }
 
     /// A follower asks for the index that its reads must see.
-    void onRequest(MemberId asker, Message.RequestReadIndex request) {
+    void onRequest(MemberId requester, Message.RequestReadIndex request) {
         if (request.proven()
                 && leaderState.hasCommittedInTerm()
-                && leaderState.followers().isQuorumWith(asker)) {
-            answer(new Question(request.read(), asker), state.commit());
+                && leaderState.followers().isQuorumWith(requester)) {
+            complete(new ReadRequest(request.read(), requester), state.commit());
         } else {
-            add(request.read(), request.lease(), asker);
+            add(request.read(), request.lease(), requester);
         }
     }
 
     /// Accepts a read of this member, or of the follower `asker`.
     ///
     /// @param lease may this leader's lease confirm it?
-    void add(long read, boolean lease, @Nullable MemberId asker) {
-        var question = new Question(read, asker);
+    void add(long read, boolean lease, @Nullable MemberId requester) {
+        var request = new ReadRequest(read, requester);
         if (lease && holdsLease()) {
-            answer(question, state.commit());
+            complete(request, state.commit());
         } else if (early.size() + waiting.size() < WAITING_MAX) {
-            early.add(question);
-        } else if (asker == null) { // A follower asks again.
+            early.add(request);
+        } else if (requester == null) { // A follower asks again.
             refuse(read, new Rejection.TooManyReads(WAITING_MAX));
         }
     }
@@ -86,8 +86,8 @@ final class LeaderReads {
     void confirm() {
         if (leaderState.hasCommittedInTerm()) {
             while (!early.isEmpty()) {
-                var question = early.removeFirst();
-                waiting.add(new Waiting(question, state.commit(), leaderState.nextStamp()));
+                var request = early.removeFirst();
+                waiting.add(new Waiting(request, state.commit(), leaderState.nextStamp()));
             }
         }
         if (waiting.isEmpty()) {
@@ -96,18 +96,18 @@ final class LeaderReads {
         confirmedStamp = leaderState.quorumStamp();
         while (!waiting.isEmpty() && waiting.getFirst().stamp() <= confirmedStamp) {
             var read = waiting.removeFirst();
-            answer(read.question(), read.index());
+            complete(read.request(), read.index());
         }
     }
 
-    private void answer(Question question, long index) {
-        if (question.asker() == null) {
-            state.outbox().answer(new Effect.ReadAt(question.read(), index));
+    private void complete(ReadRequest request, long index) {
+        if (request.requester() == null) {
+            state.outbox().emit(new Effect.ReadAt(request.read(), index));
         } else {
             state.outbox()
                     .send(
-                            question.asker(),
-                            new Message.ReadIndex(state.term(), question.read(), index));
+                            request.requester(),
+                            new Message.ReadIndex(state.term(), request.read(), index));
         }
     }
 
@@ -124,16 +124,16 @@ final class LeaderReads {
     /// This member stops leading, so it refuses all reads.
     void refuseAll() {
         early.forEach(this::refuse);
-        waiting.forEach(read -> refuse(read.question()));
+        waiting.forEach(read -> refuse(read.request()));
     }
 
-    private void refuse(Question question) {
-        if (question.asker() == null) {
-            refuse(question.read(), new Rejection.NotLeader(null));
+    private void refuse(ReadRequest request) {
+        if (request.requester() == null) {
+            refuse(request.read(), new Rejection.NotLeader(null));
         }
     }
 
     private void refuse(long read, Rejection reason) {
-        state.outbox().answer(new Effect.RejectRead(read, reason));
+        state.outbox().emit(new Effect.RejectRead(read, reason));
     }
 }

@@ -33,7 +33,7 @@ final class LeaderState implements RoleState {
         followers = new Followers(state);
         replication = new Replication(state, followers);
         var blank = state.append(1, 0);
-        state.outbox().answer(new Effect.Blank(blank));
+        state.outbox().emit(new Effect.Blank(blank));
         firstIndexOfTerm = blank.index();
         reads = new LeaderReads(state, this);
         changes = new Reconfiguration(state, this);
@@ -56,7 +56,7 @@ final class LeaderState implements RoleState {
     }
 
     private void onAppended(MemberId from, Message.Appended answer) {
-        var follower = followers.heard(from, answer);
+        var follower = followers.onResponse(from, answer);
         if (follower != null) {
             follower.onMatched(answer.matched(), state.now());
             isHeartbeatWanted |= follower.unproven().takeRound();
@@ -65,7 +65,7 @@ final class LeaderState implements RoleState {
     }
 
     private void onConflict(MemberId from, Message.Conflict answer) {
-        var follower = followers.believed(from, answer.stamp());
+        var follower = followers.ofCurrent(from, answer.stamp());
         if (follower == null) {
             return;
         }
@@ -85,7 +85,7 @@ final class LeaderState implements RoleState {
     }
 
     private void onHeartbeatAnswer(MemberId from, Message.HeartbeatResponse answer) {
-        var follower = followers.heard(from, answer);
+        var follower = followers.onResponse(from, answer);
         if (follower != null) {
             follower.onDisk(answer.disk());
             if (answer.matched() > follower.matched()) {
@@ -121,19 +121,19 @@ final class LeaderState implements RoleState {
     // ---- Proposals ----
 
     void propose(Event.Proposed proposed) {
-        var reason = obstacle(proposed);
+        var reason = rejection(proposed);
         if (reason != null) {
-            state.outbox().answer(new Effect.Reject(proposed.proposal(), reason));
+            state.outbox().emit(new Effect.Reject(proposed.proposal(), reason));
             return;
         }
         var first = state.append(proposed.count(), proposed.bytes());
         uncommitted.add(state.log().lastIndex(), proposed.bytes());
-        state.outbox().answer(new Effect.Accept(proposed.proposal(), first));
+        state.outbox().emit(new Effect.Accept(proposed.proposal(), first));
     }
 
     /// Why these proposals cannot be accepted; null if they can. Entries that a quorum has, but
     /// this leader's own disk does not, still count as uncommitted, because they are in memory.
-    private @Nullable Rejection obstacle(Event.Proposed proposed) {
+    private @Nullable Rejection rejection(Event.Proposed proposed) {
         var limits = state.config().limits();
         var settled = Math.min(state.commit(), state.durability().index());
         var waiting = state.log().lastIndex() - settled;
@@ -188,10 +188,10 @@ final class LeaderState implements RoleState {
     /// The earliest time at which the messages were sent that a quorum has answered;
     /// [Long#MAX_VALUE] if this member is a quorum by itself.
     long quorumSentAt() {
-        var answered = quorumStamp();
-        return answered == Long.MAX_VALUE || answered == Message.NO_STAMP
-                ? answered
-                : answered - stampLead;
+        var acknowledged = quorumStamp();
+        return acknowledged == Long.MAX_VALUE || acknowledged == Message.NO_STAMP
+                ? acknowledged
+                : acknowledged - stampLead;
     }
 
     /// A leader that no quorum answers must step down. Otherwise it would prevent the election of
@@ -252,7 +252,7 @@ final class LeaderState implements RoleState {
 
     /// Must this member stop leading? It must if no quorum hears it, if it was removed, or if
     /// others can write and it cannot.
-    boolean isOver() {
+    boolean mustStepDown() {
         return hasLostQuorum() || transfer.isOverdue();
     }
 
@@ -273,7 +273,7 @@ final class LeaderState implements RoleState {
         var isHeartbeatDue = isHeartbeatDue();
         reads.confirm();
         takeStamp();
-        followers.dismiss(stamp);
+        followers.dropRemoved(stamp);
         var reading = reads.beginRound(stamp);
         if (isHeartbeatDue) {
             heartbeatAt = state.now() + state.timing().heartbeatNanos();
@@ -283,8 +283,11 @@ final class LeaderState implements RoleState {
             if (!follower.isIsolated()) {
                 follower.onStamp(stamp);
                 replication.replicate(member, follower, stamp);
-                var isAsked = isHeartbeatDue || reading;
-                tell(member, follower, logTrust.prove(member, follower, isAsked) || isAsked);
+                var withHeartbeat = isHeartbeatDue || reading;
+                sendCommit(
+                        member,
+                        follower,
+                        logTrust.prove(member, follower, withHeartbeat) || withHeartbeat);
             } else if (isHeartbeatDue) {
                 logTrust.remind(member);
             }
@@ -292,7 +295,7 @@ final class LeaderState implements RoleState {
         transfer.flush();
     }
 
-    private void tell(MemberId member, Progress follower, boolean withHeartbeat) {
+    private void sendCommit(MemberId member, Progress follower, boolean withHeartbeat) {
         if (withHeartbeat) {
             state.outbox().send(member, new Message.Heartbeat(state.term(), state.commit(), stamp));
             follower.onNotified(state.commit());
@@ -320,14 +323,14 @@ final class LeaderState implements RoleState {
     @Override
     public long deadline() {
         var lost = quorumDeadline();
-        var patience = lost == Long.MAX_VALUE ? lost : lost + 1;
+        var stepDownAt = lost == Long.MAX_VALUE ? lost : lost + 1;
         var heartbeat = state.switches().heartbeat() ? heartbeatAt : Long.MAX_VALUE;
-        return Math.min(Math.min(heartbeat, patience), transfer.deadline());
+        return Math.min(Math.min(heartbeat, stepDownAt), transfer.deadline());
     }
 
     @Override
     public void leave() {
-        state.hear(quorumStamp());
+        state.recordLeaderContact(quorumStamp());
         reads.refuseAll();
         changes.leave();
         transfer.leave();

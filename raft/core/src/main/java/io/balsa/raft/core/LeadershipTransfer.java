@@ -61,7 +61,7 @@ final class LeadershipTransfer {
         } else if (next == null) {
             refuse(request.transfer(), new ChangeRejection.EmptyMembership());
         } else if (next.equals(state.self())) {
-            state.outbox().answer(new Effect.TransferDone(request.transfer()));
+            state.outbox().emit(new Effect.TransferDone(request.transfer()));
         } else if (!state.membership().isVoter(next)) {
             refuse(request.transfer(), new ChangeRejection.NotAVoter(next));
         } else if (awaitsSnapshot(next)) {
@@ -210,13 +210,13 @@ final class LeadershipTransfer {
             return;
         }
         if (state.term() > term) {
-            state.outbox().answer(new Effect.TransferDone(transfer));
+            state.outbox().emit(new Effect.TransferDone(transfer));
         } else {
             refuse(transfer, new ChangeRejection.LeadershipLost());
         }
     }
 
     private void refuse(long transfer, ChangeRejection reason) {
-        state.outbox().answer(new Effect.RejectTransfer(transfer, reason));
+        state.outbox().emit(new Effect.RejectTransfer(transfer, reason));
     }
 }

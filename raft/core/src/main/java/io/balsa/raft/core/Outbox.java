@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// This is the only place that enforces durability.
 final class Outbox {
     /// Answers to callers and new entries, in order. All other effects come after them.
-    private List<Effect> answers = new ArrayList<>();
+    private List<Effect> emitted = new ArrayList<>();
 
     private final List<Send> sends = new ArrayList<>();
 
@@ -32,8 +32,8 @@ final class Outbox {
         this.committed = committed;
     }
 
-    void answer(Effect effect) {
-        answers.add(effect);
+    void emit(Effect effect) {
+        emitted.add(effect);
     }
 
     /// Sends the message when the ballot is on disk. That is now, unless the ballot has just
@@ -65,8 +65,8 @@ final class Outbox {
 
     /// All effects, in the order in which to carry them out.
     List<Effect> drain(CoreState state) {
-        var effects = answers;
-        answers = new ArrayList<>();
+        var effects = emitted;
+        emitted = new ArrayList<>();
         var waiting = takeWaiting(state);
         var ballot = state.ballot().equals(written) ? null : state.ballot();
         var change = state.log().takeChange();

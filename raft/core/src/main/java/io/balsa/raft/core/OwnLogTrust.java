@@ -75,6 +75,6 @@ final class OwnLogTrust {
     void onVouchedFor(long change) {
         isIsolated = false;
         state.prove(true);
-        state.outbox().answer(new Effect.RevertNoted(change));
+        state.outbox().emit(new Effect.RevertNoted(change));
     }
 }

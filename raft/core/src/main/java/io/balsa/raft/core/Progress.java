@@ -19,7 +19,7 @@ final class Progress {
     private Phase phase = Phase.PROBING;
 
     /// The single message, or snapshot request, of the present phase was sent.
-    private boolean isAsked;
+    private boolean isProbeSent;
 
     private long matched;
     private long next;
@@ -67,16 +67,16 @@ final class Progress {
     }
 
     /// Does an answer to a message with this stamp count?
-    boolean believes(long stamp) {
+    boolean accepts(long stamp) {
         return phase != Phase.ISOLATED && (lostStamp == Message.NO_STAMP || stamp > lostStamp);
     }
 
     /// The follower has answered. Returns false if the answer must be ignored.
     ///
     /// @param needed an unproven follower must have the log up to here, and what it acknowledged
-    boolean hear(Message.Acknowledgement answer, long needed, long now) {
+    boolean onResponse(Message.Acknowledgement answer, long needed, long now) {
         var lost = Math.max(needed, matched);
-        var isOfUse = believes(answer.stamp()) && unproven.hear(answer, sentStamp, lost);
+        var isOfUse = accepts(answer.stamp()) && unproven.onResponse(answer, sentStamp, lost);
         if (isOfUse && answer.stamp() > acknowledgedStamp) {
             acknowledgedStamp = answer.stamp();
             heardAt = now;
@@ -110,7 +110,7 @@ final class Progress {
 
     boolean isReadyFor(long bytes, Limits limits) {
         return switch (phase) {
-            case PROBING -> !isAsked;
+            case PROBING -> !isProbeSent;
             case REPLICATING -> hasRoomFor(bytes, limits);
             case SNAPSHOT, ISOLATED -> false;
         };
@@ -130,7 +130,7 @@ final class Progress {
 
     /// Must something be sent, although there are no new entries?
     boolean wantsProbe() {
-        return phase == Phase.PROBING && !isAsked;
+        return phase == Phase.PROBING && !isProbeSent;
     }
 
     /// Would the next message have to begin with an entry at or before `index`?
@@ -143,7 +143,7 @@ final class Progress {
             movedAt = now;
         }
         if (phase == Phase.PROBING) {
-            isAsked = true;
+            isProbeSent = true;
         } else if (lastIndex >= next) {
             inFlight.add(lastIndex, bytes);
             next = lastIndex + 1;
@@ -168,7 +168,7 @@ final class Progress {
         movedAt = now;
         if (phase == Phase.PROBING) {
             phase = Phase.REPLICATING;
-            isAsked = false;
+            isProbeSent = false;
             next = matched + 1;
         } else {
             next = Math.max(next, matched + 1);
@@ -206,7 +206,7 @@ final class Progress {
     void pause() {
         if (getsEntries()) {
             probe();
-            isAsked = true;
+            isProbeSent = true;
             movedAt = LONG_AGO;
         }
     }
@@ -218,7 +218,7 @@ final class Progress {
 
     private void enter(Phase phase) {
         this.phase = phase;
-        isAsked = false;
+        isProbeSent = false;
         inFlight.clear();
     }
 
@@ -231,8 +231,8 @@ final class Progress {
 
     /// Has something been in flight for longer than `patience` without an answer? The patience
     /// doubles each time, because sending again makes a slow follower slower.
-    boolean isStuck(long now, long patience) {
-        return (isAsked || !inFlight.isEmpty()) && movedAt <= now - (patience << timesStuck);
+    boolean isStuck(long now, long timeout) {
+        return (isProbeSent || !inFlight.isEmpty()) && movedAt <= now - (timeout << timesStuck);
     }
 
     FollowerProgress describe() {
@@ -244,7 +244,7 @@ final class Progress {
     /// The messages in flight seem to be lost.
     void onStuck() {
         timesStuck = Math.min(timesStuck + 1, TIMES_STUCK_MAX);
-        isAsked = false;
+        isProbeSent = false;
         probe();
     }
 
@@ -262,11 +262,11 @@ final class Progress {
     /// Must a snapshot be requested, for the first time or because nothing has happened for long?
     /// Not while the follower's disk accepts no writes.
     boolean wantsSnapshot() {
-        return phase == Phase.SNAPSHOT && !isAsked && canWrite();
+        return phase == Phase.SNAPSHOT && !isProbeSent && canWrite();
     }
 
     void onSnapshotAsked(long now) {
-        isAsked = true;
+        isProbeSent = true;
         movedAt = now;
     }
 
@@ -280,7 +280,7 @@ final class Progress {
     void onSnapshotFailed(long now) {
         if (phase == Phase.SNAPSHOT) {
             enter(Phase.PROBING);
-            isAsked = true;
+            isProbeSent = true;
             movedAt = now;
         }
     }

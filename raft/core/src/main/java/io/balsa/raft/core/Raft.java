@@ -87,7 +87,7 @@ public final class Raft {
         if (messageFilter.turnsAway(from, message)) {
             return;
         }
-        if (message.term() > state.term() && Election.binds(message)) {
+        if (message.term() > state.term() && Election.advancesTerm(message)) {
             election.observeTerm(message.term());
         }
         switch (message) {
@@ -125,10 +125,10 @@ public final class Raft {
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.onMessage(from, message);
             case FollowerState followerState -> {
-                if (message instanceof Message.ReadIndex(_, var question, var index)
+                if (message instanceof Message.ReadIndex(_, var requestId, var index)
                         && followerState.reads() != null) {
                     followerReplication.learnCommit(followerState, index);
-                    followerState.reads().onAnswer(question, index);
+                    followerState.reads().onAnswer(requestId, index);
                 }
             }
             case CandidateState _ when message instanceof Message.Vote vote ->
@@ -152,11 +152,11 @@ public final class Raft {
                 var forward =
                         new Effect.Forward(
                                 proposed.proposal(), followerState.leader(), state.term());
-                state.outbox().answer(forward);
+                state.outbox().emit(forward);
             }
             case FollowerState _, CandidateState _ -> {
                 var reason = new Rejection.NotLeader(state.leader());
-                state.outbox().answer(new Effect.Reject(proposed.proposal(), reason));
+                state.outbox().emit(new Effect.Reject(proposed.proposal(), reason));
             }
         }
     }
@@ -169,14 +169,14 @@ public final class Raft {
                     followerState.reads().add(request.read(), request.lease());
             case FollowerState _, CandidateState _ -> {
                 var refused = new Effect.RejectRead(request.read(), new Rejection.NotLeader(null));
-                state.outbox().answer(refused);
+                state.outbox().emit(refused);
             }
         }
     }
 
     private void onSnapshotReceived(Event.SnapshotReceived received) {
         if (messageFilter.ignoresSnapshot(received.from(), received.term())) {
-            state.outbox().answer(new Effect.DiscardSnapshot(received.snapshot()));
+            state.outbox().emit(new Effect.DiscardSnapshot(received.snapshot()));
             return;
         }
         if (received.term() > state.term()) {
@@ -198,7 +198,7 @@ public final class Raft {
             leaderState.transfer().request(request);
         } else {
             var reason = new ChangeRejection.NotLeader(state.leader());
-            state.outbox().answer(new Effect.RejectTransfer(request.transfer(), reason));
+            state.outbox().emit(new Effect.RejectTransfer(request.transfer(), reason));
         }
     }
 
@@ -229,7 +229,7 @@ public final class Raft {
     }
 
     private void refuse(long change, ChangeRejection reason) {
-        state.outbox().answer(new Effect.RejectChange(change, reason));
+        state.outbox().emit(new Effect.RejectChange(change, reason));
     }
 
     private void onHeartbeatRequested() {
@@ -302,7 +302,7 @@ public final class Raft {
     /// it led and a quorum answered. [Long#MIN_VALUE] for never.
     public long heardAt() {
         if (state.roleState() instanceof LeaderState leaderState) {
-            state.hear(leaderState.quorumStamp());
+            state.recordLeaderContact(leaderState.quorumStamp());
         }
         return state.heardAt();
     }

@@ -21,13 +21,13 @@ final class Reconfiguration {
 
     /// Changes without effect. They succeed when a quorum has confirmed that this member still led
     /// when they came, because a later leader may have changed the membership.
-    private final ArrayDeque<Unaltered> unaltered = new ArrayDeque<>();
+    private final ArrayDeque<NoOpChange> noOpChanges = new ArrayDeque<>();
 
     /// The number of the change in progress; null if nobody waits for it.
     private @Nullable Long change;
 
     /// @param stamp an answer to a message with this stamp confirms it
-    private record Unaltered(long change, MembershipEntry current, long stamp) {}
+    private record NoOpChange(long change, MembershipEntry current, long stamp) {}
 
     Reconfiguration(CoreState state, LeaderState leaderState) {
         this.state = state;
@@ -38,8 +38,8 @@ final class Reconfiguration {
 
     void request(Event.MembershipChangeRequested request) {
         var current = state.effectiveMembership();
-        var unwanted = unwantedBy(request.what());
-        var reason = obstacle(request, current, unwanted);
+        var removedLearner = unwantedBy(request.what());
+        var reason = rejection(request, current, removedLearner);
         if (reason != null) {
             refuse(request.change(), reason);
             return;
@@ -49,8 +49,8 @@ final class Reconfiguration {
             case MembershipChange.Target(var target) when target.equals(current.membership()) ->
                     confirm(request.change(), current);
             case MembershipChange.Target(var target) -> {
-                if (unwanted != null) {
-                    giveUp(new ChangeRejection.CancelledByRemoval(unwanted));
+                if (removedLearner != null) {
+                    giveUp(new ChangeRejection.CancelledByRemoval(removedLearner));
                 }
                 change = request.change();
                 prepare(request.what(), target);
@@ -87,11 +87,11 @@ final class Reconfiguration {
     }
 
     private void confirm(long change, MembershipEntry current) {
-        if (unaltered.size() >= UNALTERED_MAX) {
+        if (noOpChanges.size() >= UNALTERED_MAX) {
             refuse(change, new ChangeRejection.TooManyNoOpChanges(UNALTERED_MAX));
             return;
         }
-        unaltered.add(new Unaltered(change, current, leaderState.nextStamp()));
+        noOpChanges.add(new NoOpChange(change, current, leaderState.nextStamp()));
         leaderState.heartbeatNow();
     }
 
@@ -137,17 +137,17 @@ final class Reconfiguration {
         return !removed.isEmpty();
     }
 
-    private @Nullable ChangeRejection obstacle(
+    private @Nullable ChangeRejection rejection(
             Event.MembershipChangeRequested request,
             MembershipEntry current,
-            @Nullable MemberId unwanted) {
+            @Nullable MemberId removedLearner) {
         if (leaderState.transfer().to() != null) {
             return new ChangeRejection.Transferring(leaderState.transfer().to());
         }
         if (!leaderState.hasCommittedInTerm()) {
             return new ChangeRejection.NotReady();
         }
-        if (!isCommitted(current) || (catchUp.wanted() != null && unwanted == null)) {
+        if (!isCommitted(current) || (catchUp.wanted() != null && removedLearner == null)) {
             return new ChangeRejection.InProgress(current.id());
         }
         if (request.expected() != null && !request.expected().equals(current.id())) {
@@ -172,7 +172,7 @@ final class Reconfiguration {
 
     private void configure(Membership next) {
         state.configure(next);
-        leaderState.followers().adapt();
+        leaderState.followers().onMembershipChanged();
     }
 
     /// More entries are committed, and the last of them is of this term.
@@ -197,8 +197,9 @@ final class Reconfiguration {
     /// Continues with changes that wait for learners.
     void goOn() {
         catchUp.onFlush();
-        while (!unaltered.isEmpty() && unaltered.getFirst().stamp() <= leaderState.quorumStamp()) {
-            var confirmed = unaltered.removeFirst();
+        while (!noOpChanges.isEmpty()
+                && noOpChanges.getFirst().stamp() <= leaderState.quorumStamp()) {
+            var confirmed = noOpChanges.removeFirst();
             done(confirmed.change(), confirmed.current());
         }
         var current = state.effectiveMembership();
@@ -248,16 +249,17 @@ final class Reconfiguration {
     }
 
     private void done(long change, MembershipEntry reached) {
-        state.outbox().answer(new Effect.ChangeDone(change, reached.id(), reached.membership()));
+        state.outbox().emit(new Effect.ChangeDone(change, reached.id(), reached.membership()));
     }
 
     private void refuse(long change, ChangeRejection reason) {
-        state.outbox().answer(new Effect.RejectChange(change, reason));
+        state.outbox().emit(new Effect.RejectChange(change, reason));
     }
 
     /// This member stops leading. The next leader continues with the change.
     void leave() {
-        unaltered.forEach(asked -> refuse(asked.change(), new ChangeRejection.LeadershipLost()));
+        noOpChanges.forEach(
+                pending -> refuse(pending.change(), new ChangeRejection.LeadershipLost()));
         if (change != null) {
             refuse(change, new ChangeRejection.LeadershipLost());
         }

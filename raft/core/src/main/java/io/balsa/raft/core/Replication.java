@@ -23,13 +23,13 @@ final class Replication {
         var base = state.log().base().index();
         if (follower.awaitsSnapshot() && follower.matched() >= base) {
             follower.onCaughtUpWithPurged();
-            state.outbox().answer(new Effect.CancelSnapshot(member));
+            state.outbox().emit(new Effect.CancelSnapshot(member));
         } else if (follower.wantsEntriesUpTo(base) && !followers.isLeaving(member)) {
             follower.awaitSnapshot();
         }
         if (follower.wantsSnapshot()) {
             follower.onSnapshotAsked(state.now());
-            state.outbox().answer(new Effect.SendSnapshot(member, state.term()));
+            state.outbox().emit(new Effect.SendSnapshot(member, state.term()));
         }
         return follower.next() <= base;
     }

@@ -103,7 +103,7 @@ final class Snapshots {
     }
 
     private void discard(SnapshotMetadata snapshot) {
-        state.outbox().answer(new Effect.DiscardSnapshot(snapshot));
+        state.outbox().emit(new Effect.DiscardSnapshot(snapshot));
     }
 
     // ---- Sending ----

@@ -44,7 +44,7 @@ final class CanonicalState {
                     "Progress.sentStamp",
                     "Progress.matchedStamp",
                     "Progress.lostStamp",
-                    "Line.retryAt",
+                    "ReadQueue.retryAt",
                     "LeaderReads.confirmedStamp",
                     "Waiting.stamp",
                     "Durability.lastSequence",

@@ -37,7 +37,7 @@ class MutantsTest {
                     "LeaderState.heartbeatNow: true → false",
                     "Membership.isQuorum: 2 → 3",
                     "Outbox.drain: addCommitted(state, effects); → {}",
-                    "Progress.wantsProbe: !isAsked → isAsked");
+                    "Progress.wantsProbe: !isProbeSent → isProbeSent");
 
     @Test
     @Tag("mutants")
