@@ -51,13 +51,13 @@ public record Ballot(
     }
 
     /// Can the vote of this term still be given to `candidate`?
-    boolean isFreeFor(MemberId candidate) {
+    boolean canVoteFor(MemberId candidate) {
         return votedFor == null || votedFor.equals(candidate);
     }
 
     /// If `other` is found after a crash, are all promises of this ballot kept? The member may be
     /// unproven again.
-    boolean promisesTheSameAs(Ballot other) {
+    boolean hasSameTermAndVote(Ballot other) {
         return term == other.term && Objects.equals(votedFor, other.votedFor);
     }
 

@@ -4,7 +4,7 @@ import java.util.random.RandomGenerator;
 
 /// Decides whether this member may campaign, and how long it waits before it does.
 final class CampaignPolicy {
-    private static final int MOST_PRIORITY = 100;
+    private static final int PRIORITY_MAX = 100;
 
     private final CoreState state;
     private final RandomGenerator random;
@@ -41,7 +41,7 @@ final class CampaignPolicy {
     }
 
     /// May it campaign without being asked to?
-    boolean campaignsUnasked() {
+    boolean campaignsAutomatically() {
         return isEligible() && state.switches().elect() && priority() > 0;
     }
 
@@ -50,7 +50,7 @@ final class CampaignPolicy {
     long electionTimeout() {
         var timing = state.timing();
         return random.nextLong(timing.electionMinNanos(), timing.electionMaxNanos())
-                + timing.electionMaxNanos() / MOST_PRIORITY * (MOST_PRIORITY - priority());
+                + timing.electionMaxNanos() / PRIORITY_MAX * (PRIORITY_MAX - priority());
     }
 
     private int priority() {

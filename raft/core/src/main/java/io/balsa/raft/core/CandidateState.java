@@ -59,7 +59,7 @@ final class CandidateState implements RoleState {
     }
 
     @Override
-    public boolean isLoyal(long now) {
+    public boolean hasLiveLeader(long now) {
         return false;
     }
 

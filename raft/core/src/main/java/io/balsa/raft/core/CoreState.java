@@ -47,7 +47,7 @@ final class CoreState {
         check(commit <= log.lastIndex(), "what was applied is in the log");
         durability = new Durability(ballot, log.lastIndex());
         outbox = new Outbox(ballot, commit);
-        roleState = FollowerState.atRest();
+        roleState = FollowerState.unstarted();
         freshNumber = random.nextLong() >>> 8;
         ownLogTrust = new OwnLogTrust(this);
     }

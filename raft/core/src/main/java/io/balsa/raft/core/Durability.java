@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 /// Writes are identified by a number, not by their entries: an entry may be written, dropped and
 /// written again, and the end of the first write must not be taken for that of the second.
 final class Durability {
-    private final ArrayDeque<Write> underWay = new ArrayDeque<>();
+    private final ArrayDeque<Write> inProgress = new ArrayDeque<>();
     private long lastSequence;
     private long index;
     private Ballot ballot;
@@ -30,7 +30,7 @@ final class Durability {
 
     /// A write of the present state begins. Returns its number.
     long begin(Ballot ballot, long lastIndex) {
-        underWay.add(new Write(++lastSequence, ballot, lastIndex));
+        inProgress.add(new Write(++lastSequence, ballot, lastIndex));
         return lastSequence;
     }
 
@@ -38,13 +38,13 @@ final class Durability {
     /// part of it.
     void truncateAfter(long lastIndex) {
         index = Math.min(index, lastIndex);
-        underWay.forEach(write -> write.lastIndex = Math.min(write.lastIndex, lastIndex));
+        inProgress.forEach(write -> write.lastIndex = Math.min(write.lastIndex, lastIndex));
     }
 
     void onPersisted(long sequence) {
         check(sequence <= lastSequence, "only what was begun is completed");
-        while (!underWay.isEmpty() && underWay.getFirst().sequence <= sequence) {
-            var write = underWay.removeFirst();
+        while (!inProgress.isEmpty() && inProgress.getFirst().sequence <= sequence) {
+            var write = inProgress.removeFirst();
             index = Math.max(index, write.lastIndex);
             ballot = write.ballot;
         }

@@ -11,21 +11,19 @@ final class Election {
     /// Starts as a follower. No member starts as a leader.
     void start() {
         var isNew = state.ballot().equals(Ballot.NONE);
-        var loyalUntil =
-                isNew
-                        ? FollowerState.NOBODY_COUNTS_ON_IT
-                        : state.now() + state.timing().electionMinNanos();
+        var stickyUntil =
+                isNew ? FollowerState.NOT_STICKY : state.now() + state.timing().electionMinNanos();
         state.become(
                 FollowerState.leaderless(
-                        state.now() + state.campaignPolicy().electionTimeout(), loyalUntil));
+                        state.now() + state.campaignPolicy().electionTimeout(), stickyUntil));
     }
 
     void onTimePassed() {
         switch (state.roleState()) {
             case FollowerState followerState when followerState.isTimeToCampaign(state.now()) ->
-                    endSilence();
+                    onElectionTimeout();
             case CandidateState candidateState when candidateState.isTimeToRetry(state.now()) ->
-                    endSilence();
+                    onElectionTimeout();
             case LeaderState leaderState when leaderState.mustStepDown() -> stepDown();
             case FollowerState _, CandidateState _, LeaderState _ -> {}
         }
@@ -34,8 +32,8 @@ final class Election {
     /// There has been no leader for long. Members that may not campaign send the same question,
     /// because they may have been removed, and others can tell them. This is the only way for
     /// learners to find out. They do not go on to an election.
-    private void endSilence() {
-        if (state.campaignPolicy().campaignsUnasked()) {
+    private void onElectionTimeout() {
+        if (state.campaignPolicy().campaignsAutomatically()) {
             campaign();
             return;
         }
@@ -43,10 +41,10 @@ final class Election {
         if (state.roleState() instanceof FollowerState followerState) {
             followerState.postponeCampaign(later);
         } else {
-            state.become(FollowerState.leaderless(later, FollowerState.NOBODY_COUNTS_ON_IT));
+            state.become(FollowerState.leaderless(later, FollowerState.NOT_STICKY));
         }
         if (state.campaignPolicy().membershipStatus() != MembershipStatus.REMOVED) {
-            askVoters(preVoteRequest());
+            sendToVoters(preVoteRequest());
         }
     }
 
@@ -57,10 +55,10 @@ final class Election {
         candidateState.addSupporter(state.self(), state.ballot().unproven());
         state.become(candidateState);
         if (candidateState.isWon(state.membership())) {
-            standForElection(false);
+            startElection(false);
             return;
         }
-        askVoters(preVoteRequest());
+        sendToVoters(preVoteRequest());
     }
 
     private Message preVoteRequest() {
@@ -70,37 +68,37 @@ final class Election {
     /// Somebody asks this member to campaign now. It does, if it may lead and is not leading
     /// already. With lease reads, it refuses while it is loyal to a leader.
     void onRequested(boolean preVote) {
-        if (!mayStand() || (state.config().options().hasLease() && isLoyal())) {
+        if (!mayCampaign() || (state.config().options().hasLease() && hasLiveLeader())) {
             return;
         }
         if (preVote) {
             campaign();
         } else {
-            standForElection(false);
+            startElection(false);
         }
     }
 
     /// The leader asks this member to take over, so no pre-votes are needed (Raft thesis §3.10).
     void takeOver() {
-        if (mayStand()) {
-            standForElection(true);
+        if (mayCampaign()) {
+            startElection(true);
         }
     }
 
-    private boolean mayStand() {
+    private boolean mayCampaign() {
         return !(state.roleState() instanceof LeaderState) && state.campaignPolicy().isEligible();
     }
 
-    private void standForElection(boolean transfer) {
+    private void startElection(boolean transfer) {
         state.vote(state.term() + 1, state.self());
         state.become(
                 new CandidateState(false, state.now() + state.campaignPolicy().electionTimeout()));
-        askVoters(
+        sendToVoters(
                 new Message.RequestVote(
                         state.term(), state.log().lastEntry(), transfer, state.unprovenId()));
     }
 
-    private void askVoters(Message request) {
+    private void sendToVoters(Message request) {
         for (var voter : state.membership().voters()) {
             if (!voter.equals(state.self())) {
                 state.outbox().send(voter, request);
@@ -120,9 +118,9 @@ final class Election {
     void onRequestPreVote(MemberId candidate, Message.RequestPreVote request) {
         var granted =
                 request.term() > state.term()
-                        && !isLoyal()
+                        && !hasLiveLeader()
                         && state.canWrite()
-                        && isCompleteEnough(request.lastEntry());
+                        && isUpToDate(request.lastEntry());
         var term = granted ? request.term() : state.term();
         state.outbox()
                 .send(
@@ -154,16 +152,16 @@ final class Election {
             return;
         }
         if (request.term() > state.term()) {
-            if (isLoyal() && !request.transfer()) {
+            if (hasLiveLeader() && !request.transfer()) {
                 return;
             }
             observeTerm(request.term());
         }
         var granted =
-                isFreeFor(candidate, request.unprovenId())
+                canVoteFor(candidate, request.unprovenId())
                         && !hasAnotherLeader(candidate)
                         && state.canWrite()
-                        && isCompleteEnough(request.lastEntry());
+                        && isUpToDate(request.lastEntry());
         if (granted) {
             state.vote(state.term(), candidate);
             if (state.roleState() instanceof FollowerState followerState) {
@@ -176,9 +174,9 @@ final class Election {
 
     /// An unproven candidate may have had this member's vote in this term before it forgot, with
     /// another log. So it gets no second one.
-    private boolean isFreeFor(MemberId candidate, long unprovenId) {
+    private boolean canVoteFor(MemberId candidate, long unprovenId) {
         return unprovenId == Message.NO_UNPROVEN_ID
-                ? state.ballot().isFreeFor(candidate)
+                ? state.ballot().canVoteFor(candidate)
                 : state.ballot().votedFor() == null;
     }
 
@@ -212,7 +210,7 @@ final class Election {
             return;
         }
         if (candidateState.isPreVote()) {
-            standForElection(false);
+            startElection(false);
         } else if (state.durability().ballot().equals(state.ballot())) {
             state.become(new LeaderState(state));
         }
@@ -226,7 +224,7 @@ final class Election {
 
     /// Is a log that ends with `lastEntry` at least as complete as this one (§5.4.1)? If this one
     /// was damaged, it counts as it was before.
-    private boolean isCompleteEnough(EntryId lastEntry) {
+    private boolean isUpToDate(EntryId lastEntry) {
         var lost = state.ballot().lost();
         return lastEntry.compareTo(state.log().lastEntry()) >= 0
                 && (lost == null || lastEntry.compareTo(lost) >= 0);
@@ -248,7 +246,7 @@ final class Election {
             case FollowerState followerState -> {
                 state.campaignPolicy().learnRemoval();
                 if (followerState.reads() != null) {
-                    followerState.reads().refuseAll();
+                    followerState.reads().rejectAll();
                 }
             }
             case CandidateState _ -> {
@@ -258,8 +256,8 @@ final class Election {
         }
     }
 
-    private boolean isLoyal() {
-        return state.roleState().isLoyal(state.now());
+    private boolean hasLiveLeader() {
+        return state.roleState().hasLiveLeader(state.now());
     }
 
     /// Must a member enter the later term of this message? Not for a pre-vote, because its sender
@@ -301,9 +299,9 @@ final class Election {
         state.become(
                 state.roleState() instanceof FollowerState followerState
                         ? FollowerState.leaderless(
-                                followerState.campaignAt(), followerState.loyalUntil())
+                                followerState.campaignAt(), followerState.stickyUntil())
                         : FollowerState.leaderless(
                                 state.now() + state.campaignPolicy().electionTimeout(),
-                                FollowerState.NOBODY_COUNTS_ON_IT));
+                                FollowerState.NOT_STICKY));
     }
 }

@@ -121,7 +121,7 @@ final class FollowerLogTrust {
         private boolean isNotified;
 
         /// May the follower have lost something, as far as is known now?
-        boolean isSo() {
+        boolean isActive() {
             return !isProven;
         }
 
@@ -136,7 +136,7 @@ final class FollowerLogTrust {
                 held = Math.max(held, answer.matched());
                 return true;
             }
-            if (isOfFormerRun(answer)) {
+            if (isFromEarlierIncarnation(answer)) {
                 return false;
             }
             isProven = answer.unprovenId() == Message.NO_UNPROVEN_ID;
@@ -148,11 +148,11 @@ final class FollowerLogTrust {
 
         /// An answer to a snapshot has no stamp. It only confirms committed entries, which the
         /// follower has once it is proven.
-        private boolean isOfFormerRun(Message.Acknowledgement answer) {
-            var isOfSnapshot = answer.stamp() == Message.NO_STAMP;
+        private boolean isFromEarlierIncarnation(Message.Acknowledgement answer) {
+            var isSnapshotResponse = answer.stamp() == Message.NO_STAMP;
             return id != Message.NO_UNPROVEN_ID
                     && answer.stamp() <= sinceStamp
-                    && !(isProven && isOfSnapshot);
+                    && !(isProven && isSnapshotResponse);
         }
 
         private void begin(Message.Acknowledgement answer, long sentStamp, long needed) {
@@ -167,7 +167,7 @@ final class FollowerLogTrust {
         /// Does the follower have everything that it may have forgotten, if this leader still
         /// leads?
         boolean hasCaughtUp() {
-            return isSo() && held >= needed;
+            return isActive() && held >= needed;
         }
 
         /// Has a quorum answered a message with this stamp, and so confirmed the leader?

@@ -33,7 +33,7 @@ final class FollowerReads {
     /// An answer also serves earlier questions, because its index includes everything that was
     /// committed since. But an answer that a lease has confirmed does not serve reads that need a
     /// quorum.
-    void onAnswer(long requestId, long index) {
+    void onResponse(long requestId, long index) {
         if (byQuorum.inFlight.containsKey(requestId)) {
             byQuorum.complete(requestId, index);
             byLease.complete(requestId, index);
@@ -46,9 +46,9 @@ final class FollowerReads {
         return Math.min(byQuorum.deadline(), byLease.deadline());
     }
 
-    void refuseAll() {
-        byQuorum.refuseAll();
-        byLease.refuseAll();
+    void rejectAll() {
+        byQuorum.rejectAll();
+        byLease.rejectAll();
     }
 
     /// The reads of one kind.
@@ -95,7 +95,7 @@ final class FollowerReads {
             return inFlight.isEmpty() ? Long.MAX_VALUE : retryAt;
         }
 
-        void refuseAll() {
+        void rejectAll() {
             collected.forEach(this::refuse);
             inFlight.values().forEach(reads -> reads.forEach(this::refuse));
             collected.clear();

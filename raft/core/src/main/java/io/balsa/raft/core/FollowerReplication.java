@@ -11,7 +11,7 @@ final class FollowerReplication {
     }
 
     void onAppendEntries(MemberId leader, Message.AppendEntries message) {
-        if (turnsAway(leader, message)) {
+        if (rejects(leader, message)) {
             return;
         }
         var followerState = follow(leader);
@@ -49,7 +49,7 @@ final class FollowerReplication {
     }
 
     void onHeartbeat(MemberId leader, Message.Heartbeat message) {
-        if (turnsAway(leader, message)) {
+        if (rejects(leader, message)) {
             return;
         }
         var followerState = follow(leader);
@@ -74,9 +74,9 @@ final class FollowerReplication {
 
     /// Is the message already answered? It is if its sender no longer leads, or if this member is
     /// isolated.
-    private boolean turnsAway(MemberId leader, Message message) {
+    private boolean rejects(MemberId leader, Message message) {
         if (message.term() < state.term()) {
-            sendHome(leader);
+            notifyStaleLeader(leader);
             return true;
         }
         if (state.ownLogTrust().isIsolated()) {
@@ -90,7 +90,7 @@ final class FollowerReplication {
     /// Tells a leader of an earlier term that it was replaced. The answer contains no stamp of it:
     /// it may lead again after a restart that set its clock back, and the old stamp would then
     /// confirm it for too long.
-    private void sendHome(MemberId formerLeader) {
+    private void notifyStaleLeader(MemberId formerLeader) {
         state.outbox()
                 .send(
                         formerLeader,

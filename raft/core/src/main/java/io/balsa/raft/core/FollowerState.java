@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A follower, which obeys a leader or waits for one.
 final class FollowerState implements RoleState {
-    /// A `loyalUntil` that has always passed.
-    static final long NOBODY_COUNTS_ON_IT = Long.MIN_VALUE;
+    /// A `stickyUntil` that has always passed.
+    static final long NOT_STICKY = Long.MIN_VALUE;
 
     private final @Nullable MemberId leader;
     private final @Nullable FollowerReads reads;
     private long campaignAt;
-    private long loyalUntil;
+    private long stickyUntil;
     private long matched;
 
     private FollowerState(@Nullable MemberId leader, @Nullable FollowerReads reads) {
@@ -19,16 +19,16 @@ final class FollowerState implements RoleState {
     }
 
     /// The state before the member is started.
-    static FollowerState atRest() {
-        return leaderless(Long.MAX_VALUE, NOBODY_COUNTS_ON_IT);
+    static FollowerState unstarted() {
+        return leaderless(Long.MAX_VALUE, NOT_STICKY);
     }
 
-    /// Waits for a leader, and campaigns if there is none by `campaignAt`. Until `loyalUntil`, the
+    /// Waits for a leader, and campaigns if there is none by `campaignAt`. Until `stickyUntil`, the
     /// member is loyal to a leader of an earlier term or run.
-    static FollowerState leaderless(long campaignAt, long loyalUntil) {
+    static FollowerState leaderless(long campaignAt, long stickyUntil) {
         var waiting = new FollowerState(null, null);
         waiting.campaignAt = campaignAt;
-        waiting.loyalUntil = loyalUntil;
+        waiting.stickyUntil = stickyUntil;
         return waiting;
     }
 
@@ -59,22 +59,22 @@ final class FollowerState implements RoleState {
     /// The leader has sent a message.
     void onLeaderContact(CoreState state) {
         state.recordLeaderContact(state.now());
-        loyalUntil = state.now() + state.timing().electionMinNanos();
+        stickyUntil = state.now() + state.timing().electionMinNanos();
         campaignAt = state.now() + state.campaignPolicy().electionTimeout();
     }
 
     /// A member that has recently heard its leader grants no votes to others (Raft thesis §4.2.3).
     @Override
-    public boolean isLoyal(long now) {
-        return now < loyalUntil;
+    public boolean hasLiveLeader(long now) {
+        return now < stickyUntil;
     }
 
     boolean isTimeToCampaign(long now) {
         return now >= campaignAt;
     }
 
-    long loyalUntil() {
-        return loyalUntil;
+    long stickyUntil() {
+        return stickyUntil;
     }
 
     long campaignAt() {
@@ -98,7 +98,7 @@ final class FollowerState implements RoleState {
     @Override
     public void leave() {
         if (reads != null) {
-            reads.refuseAll();
+            reads.rejectAll();
         }
     }
 }

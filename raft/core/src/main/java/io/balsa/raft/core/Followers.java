@@ -121,7 +121,7 @@ final class Followers {
     boolean canWrite() {
         var writing = new TreeSet<MemberId>();
         progress.forEach((member, follower) -> {
-            if (isFit(member) && !follower.isUnproven()) {
+            if (isHealthy(member) && !follower.isUnproven()) {
                 writing.add(member);
             }
         });
@@ -223,13 +223,13 @@ final class Followers {
     }
 
     /// Could `member` lead: does it answer, and does its disk accept writes?
-    boolean isFit(MemberId member) {
+    boolean isHealthy(MemberId member) {
         var follower = progress.get(member);
-        return follower != null && isHeard(member) && follower.canWrite();
+        return follower != null && isRecentlyActive(member) && follower.canWrite();
     }
 
     /// Has `member` answered anything that was sent within the last shortest election timeout?
-    boolean isHeard(MemberId member) {
+    boolean isRecentlyActive(MemberId member) {
         var follower = progress.get(member);
         return follower != null
                 && follower.acknowledgedStamp() > state.now() - state.timing().electionMinNanos();
@@ -247,7 +247,7 @@ final class Followers {
         private static final long NOT_YET = Long.MAX_VALUE;
 
         private final long removedAt;
-        private long toldStamp = NOT_YET;
+        private long notifiedStamp = NOT_YET;
         private long giveUpAt = NOT_YET;
 
         /// The entry at `removedAt` removes the member.
@@ -265,12 +265,13 @@ final class Followers {
             if (state.commit() < removedAt) {
                 return false;
             }
-            if (toldStamp == NOT_YET) {
-                toldStamp = stamp; // All from here on say that it is committed.
+            if (notifiedStamp == NOT_YET) {
+                notifiedStamp = stamp; // All from here on say that it is committed.
                 giveUpAt = state.now() + state.timing().electionMaxNanos();
             }
             var knows =
-                    follower.matched() >= removedAt && follower.acknowledgedStamp() >= toldStamp;
+                    follower.matched() >= removedAt
+                            && follower.acknowledgedStamp() >= notifiedStamp;
             return knows || state.now() >= giveUpAt;
         }
     }

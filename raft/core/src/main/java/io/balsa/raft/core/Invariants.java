@@ -17,7 +17,7 @@ final class Invariants {
         check(log.lastTerm() <= ballot.term(), "no entry is of a later term than the member");
         if (state.roleState() instanceof LeaderState) {
             check(state.self().equals(ballot.votedFor()), "a leader voted for itself");
-            check(ballot.promisesTheSameAs(durable.ballot()), "a leader's own vote is durable");
+            check(ballot.hasSameTermAndVote(durable.ballot()), "a leader's own vote is durable");
             check(!state.ownLogTrust().isIsolated(), "an isolated member does not lead");
         }
     }

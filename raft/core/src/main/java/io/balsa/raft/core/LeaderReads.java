@@ -67,7 +67,7 @@ final class LeaderReads {
     private boolean holdsLease() {
         return state.config().options().hasLease()
                 && leaderState.hasCommittedInTerm()
-                && !leaderState.mayHaveHandedOver()
+                && !leaderState.mayHaveTransferred()
                 && state.now() < leaseEnd();
     }
 
@@ -122,7 +122,7 @@ final class LeaderReads {
     }
 
     /// This member stops leading, so it refuses all reads.
-    void refuseAll() {
+    void rejectAll() {
         early.forEach(this::refuse);
         waiting.forEach(read -> refuse(read.request()));
     }

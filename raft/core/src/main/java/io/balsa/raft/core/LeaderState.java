@@ -48,7 +48,7 @@ final class LeaderState implements RoleState {
         switch (message) {
             case Message.Appended answer -> onAppended(from, answer);
             case Message.Conflict answer -> onConflict(from, answer);
-            case Message.HeartbeatResponse answer -> onHeartbeatAnswer(from, answer);
+            case Message.HeartbeatResponse answer -> onHeartbeatResponse(from, answer);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
             case Message.RequestReadIndex request -> reads.onRequest(from, request);
             default -> {} // Meant for a candidate or a follower: late, and of no use now.
@@ -69,7 +69,7 @@ final class LeaderState implements RoleState {
         if (follower == null) {
             return;
         }
-        if (follower.isDenied(answer.rejected(), answer.stamp())) {
+        if (follower.deniesAcknowledgedEntry(answer.rejected(), answer.stamp())) {
             logTrust.onReverted(from, follower, answer);
         } else {
             follower.onConflict(answer.rejected(), lastAgreeing(answer.hint()));
@@ -84,7 +84,7 @@ final class LeaderState implements RoleState {
                 : state.log().lastAgreeing(hint.index(), hint.term()).index();
     }
 
-    private void onHeartbeatAnswer(MemberId from, Message.HeartbeatResponse answer) {
+    private void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse answer) {
         var follower = followers.onResponse(from, answer);
         if (follower != null) {
             follower.onDisk(answer.disk());
@@ -141,7 +141,7 @@ final class LeaderState implements RoleState {
         if (proposed.isForwarded() && proposed.term() != state.term()) {
             return new Rejection.NotLeader(state.self());
         }
-        var nextLeader = transfer.refusesProposalsFor();
+        var nextLeader = transfer.rejectsProposalsFor();
         if (nextLeader != null) {
             return new Rejection.Transferring(nextLeader);
         }
@@ -240,8 +240,8 @@ final class LeaderState implements RoleState {
     /// May there be a later leader already, although followers still answer this one? Once it has
     /// asked another member to take over, nobody is loyal to it any more, so no lease is valid for
     /// the rest of the term.
-    boolean mayHaveHandedOver() {
-        return transfer.hasTold();
+    boolean mayHaveTransferred() {
+        return transfer.hasSentTimeoutNow();
     }
 
     // ---- Time ----
@@ -269,7 +269,7 @@ final class LeaderState implements RoleState {
     // ---- Sending: once per batch of events ----
 
     void flush() {
-        changes.goOn();
+        changes.advance();
         var isHeartbeatDue = isHeartbeatDue();
         reads.confirm();
         takeStamp();
@@ -299,7 +299,7 @@ final class LeaderState implements RoleState {
         if (withHeartbeat) {
             state.outbox().send(member, new Message.Heartbeat(state.term(), state.commit(), stamp));
             follower.onNotified(state.commit());
-        } else if (follower.isUnaware(state.commit())) {
+        } else if (follower.needsCommitNotice(state.commit())) {
             state.outbox().send(member, new Message.CommitNotice(state.term(), state.commit()));
             follower.onNotified(state.commit());
         }
@@ -316,7 +316,7 @@ final class LeaderState implements RoleState {
     }
 
     @Override
-    public boolean isLoyal(long now) {
+    public boolean hasLiveLeader(long now) {
         return true;
     }
 
@@ -331,7 +331,7 @@ final class LeaderState implements RoleState {
     @Override
     public void leave() {
         state.recordLeaderContact(quorumStamp());
-        reads.refuseAll();
+        reads.rejectAll();
         changes.leave();
         transfer.leave();
         followers.leave();

@@ -24,13 +24,13 @@ final class LeadershipTransfer {
     private @Nullable Long transfer;
 
     private long giveUpAt = NEVER;
-    private long tellAt;
-    private boolean hasTold;
+    private long timeoutNowAt;
+    private boolean hasSentTimeoutNow;
     private boolean isRetiring;
     private boolean holdsProposals;
 
     /// The leader hands over because its disk accepts no writes, and those of a quorum do.
-    private boolean isYielding;
+    private boolean isTransferringForDisk;
 
     LeadershipTransfer(CoreState state, Followers followers) {
         this.state = state;
@@ -45,13 +45,13 @@ final class LeadershipTransfer {
 
     /// The next leader while proposals are refused so that it can catch up; null while they are
     /// accepted.
-    @Nullable MemberId refusesProposalsFor() {
+    @Nullable MemberId rejectsProposalsFor() {
         return holdsProposals ? to : null;
     }
 
     /// May another member have been asked in this term to start an election at once?
-    boolean hasTold() {
-        return hasTold;
+    boolean hasSentTimeoutNow() {
+        return hasSentTimeoutNow;
     }
 
     void request(Event.TransferRequested request) {
@@ -66,7 +66,7 @@ final class LeadershipTransfer {
             refuse(request.transfer(), new ChangeRejection.NotAVoter(next));
         } else if (awaitsSnapshot(next)) {
             refuse(request.transfer(), new ChangeRejection.TooFarBehind(next));
-        } else if (nobodyCouldBeElected()) {
+        } else if (lacksWritableQuorum()) {
             refuse(request.transfer(), new ChangeRejection.NoQuorumToElect());
         } else {
             transfer = request.transfer();
@@ -77,7 +77,7 @@ final class LeadershipTransfer {
     /// This leader is no longer a voter. It hands over, and steps down in any case.
     void retire() {
         isRetiring = true;
-        isYielding = false;
+        isTransferringForDisk = false;
         var next = mostUpToDate();
         if (next != null && to == null) {
             begin(next);
@@ -89,7 +89,7 @@ final class LeadershipTransfer {
         return state.membership().voterSets().getLast().stream()
                 .filter(voter -> followers.of(voter) != null)
                 .max(
-                        comparing(followers::isFit)
+                        comparing(followers::isHealthy)
                                 .thenComparingLong(this::matched)
                                 .thenComparing(reverseOrder()))
                 .orElse(null);
@@ -102,7 +102,7 @@ final class LeadershipTransfer {
 
     /// Votes must be written to disk. If a quorum needs this member's vote, and its disk accepts no
     /// writes, the group would have no leader.
-    private boolean nobodyCouldBeElected() {
+    private boolean lacksWritableQuorum() {
         return !state.canWrite() && !followers.canWrite();
     }
 
@@ -114,30 +114,30 @@ final class LeadershipTransfer {
     private void begin(MemberId next) {
         to = next;
         giveUpAt = state.now() + state.timing().electionMinNanos();
-        tellAt = state.now();
-        holdsProposals = isYielding || isClose(next);
+        timeoutNowAt = state.now();
+        holdsProposals = isTransferringForDisk || isNearlyCaughtUp(next);
     }
 
     /// Could `member` lead, and does it have nearly all committed entries? Its distance from the
     /// end of the log does not matter while many proposals are in progress.
-    private boolean isClose(MemberId member) {
+    private boolean isNearlyCaughtUp(MemberId member) {
         var follower = followers.of(member);
         var lag = state.config().options().promotionLagEntriesMax();
         return follower != null
                 && follower.isReplicating()
                 && follower.matched() >= state.commit() - lag
-                && followers.isFit(member);
+                && followers.isHealthy(member);
     }
 
     /// Gives up if the transfer takes too long, or is no longer possible.
     void passTime() {
-        yieldToOthers();
-        if (to == null || isRetiring || isYielding) {
+        transferIfUnwritable();
+        if (to == null || isRetiring || isTransferringForDisk) {
             return;
         }
         if (!state.membership().isVoter(to)) {
             giveUp(new ChangeRejection.NotAVoter(to));
-        } else if (nobodyCouldBeElected()) {
+        } else if (lacksWritableQuorum()) {
             giveUp(new ChangeRejection.NoQuorumToElect());
         } else if (state.now() >= giveUpAt) {
             giveUp(
@@ -151,19 +151,19 @@ final class LeadershipTransfer {
     /// down if nobody takes over in time. It does so only if a quorum can write. Otherwise nothing
     /// would be gained, and reads would stop, because a new leader must write before it may answer
     /// them.
-    private void yieldToOthers() {
+    private void transferIfUnwritable() {
         if (isRetiring) {
             return;
         }
-        if (isYielding && (state.canWrite() || !followers.canWrite())) {
-            isYielding = false;
+        if (isTransferringForDisk && (state.canWrite() || !followers.canWrite())) {
+            isTransferringForDisk = false;
             to = null;
             holdsProposals = false;
             giveUpAt = NEVER;
         } else if (!state.canWrite() && to == null && followers.canWrite()) {
             var next = mostUpToDate();
             if (next != null) {
-                isYielding = true;
+                isTransferringForDisk = true;
                 begin(next);
             }
         }
@@ -181,26 +181,26 @@ final class LeadershipTransfer {
 
     /// Should this member no longer lead, and has it waited long enough for another leader?
     boolean isOverdue() {
-        return (isRetiring || isYielding) && state.now() >= giveUpAt;
+        return (isRetiring || isTransferringForDisk) && state.now() >= giveUpAt;
     }
 
     /// Asks the next leader to take over when it has all entries. Repeats this later, because the
     /// message may be lost. A leader that cannot write asks the first member that has them.
     void flush() {
-        if (isYielding && to != null && matched(to) < state.log().lastIndex()) {
+        if (isTransferringForDisk && to != null && matched(to) < state.log().lastIndex()) {
             to = mostUpToDate();
         }
-        holdsProposals |= to != null && isClose(to);
-        if (to != null && state.now() >= tellAt && matched(to) == state.log().lastIndex()) {
+        holdsProposals |= to != null && isNearlyCaughtUp(to);
+        if (to != null && state.now() >= timeoutNowAt && matched(to) == state.log().lastIndex()) {
             state.outbox().send(to, new Message.TimeoutNow(term));
-            tellAt = state.now() + state.timing().heartbeatNanos();
-            hasTold = true;
+            timeoutNowAt = state.now() + state.timing().heartbeatNanos();
+            hasSentTimeoutNow = true;
         }
     }
 
     long deadline() {
         return to != null && matched(to) == state.log().lastIndex()
-                ? Math.min(giveUpAt, tellAt)
+                ? Math.min(giveUpAt, timeoutNowAt)
                 : giveUpAt;
     }
 

@@ -37,7 +37,7 @@ final class LearnerCatchUp {
 
     void await(MembershipChange wanted) {
         this.wanted = wanted;
-        beginPatience();
+        resetTimeout();
     }
 
     /// Messages are about to be sent. From the first one that says so, followers know that an entry
@@ -52,7 +52,7 @@ final class LearnerCatchUp {
         wanted = null;
     }
 
-    private void beginPatience() {
+    private void resetTimeout() {
         giveUpAt = state.now() + SILENT_ELECTIONS_MAX * state.timing().electionMaxNanos();
     }
 
@@ -75,13 +75,13 @@ final class LearnerCatchUp {
                 && follower.matched() >= state.log().lastIndex() - lag
                 && follower.matched() >= firstIndexOfTerm
                 && follower.acknowledgedStamp() >= committedStamp
-                && leaderState.followers().isFit(learner);
+                && leaderState.followers().isHealthy(learner);
     }
 
     /// Has one of these been silent for too long?
-    boolean isHopeless(SortedSet<MemberId> lagging) {
-        if (lagging.stream().allMatch(leaderState.followers()::isHeard)) {
-            beginPatience();
+    boolean hasTimedOut(SortedSet<MemberId> lagging) {
+        if (lagging.stream().allMatch(leaderState.followers()::isRecentlyActive)) {
+            resetTimeout();
         }
         return state.now() >= giveUpAt;
     }

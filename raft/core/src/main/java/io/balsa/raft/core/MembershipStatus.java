@@ -13,10 +13,10 @@ public enum MembershipStatus {
 
     /// The status of `member` in the latest and the committed membership.
     ///
-    /// @param wasTold have others told it that it was removed?
+    /// @param wasNotified have others told it that it was removed?
     static MembershipStatus of(
-            MemberId member, Membership effective, Membership committed, boolean wasTold) {
-        if (wasTold) {
+            MemberId member, Membership effective, Membership committed, boolean wasNotified) {
+        if (wasNotified) {
             return REMOVED;
         }
         if (effective.isVoter(member) || committed.isVoter(member)) {

@@ -17,15 +17,15 @@ final class MessageFilter {
     }
 
     /// Must this message be ignored? A removed member that asks for something is told that it was.
-    boolean turnsAway(MemberId from, Message message) {
-        return tellsFormerMember(from, message)
+    boolean rejects(MemberId from, Message message) {
+        return notifyIfRemoved(from, message)
                 || isImplausibleTerm(message.term())
-                || (isOutsider(from) && !mayBeHeard(from, message));
+                || (isNonMember(from) && !acceptsFromNonMember(from, message));
     }
 
     /// Must a snapshot be ignored? Only leaders send them.
     boolean ignoresSnapshot(MemberId from, long term) {
-        return isImplausibleTerm(term) || (isOutsider(from) && !mayLead(from, term));
+        return isImplausibleTerm(term) || (isNonMember(from) && !mayLead(from, term));
     }
 
     /// A member that was never in any term accepts any term.
@@ -35,9 +35,9 @@ final class MessageFilter {
 
     /// If a removed member asks for something, tells it that it was removed. Returns whether it
     /// did.
-    private boolean tellsFormerMember(MemberId from, Message message) {
+    private boolean notifyIfRemoved(MemberId from, Message message) {
         var committed = state.committedMembership();
-        if (!isQuestion(message) || !committed.membership().retired().contains(from)) {
+        if (!isRequest(message) || !committed.membership().retired().contains(from)) {
             return false;
         }
         state.outbox().send(from, new Message.Removed(state.term(), committed.index()));
@@ -46,7 +46,7 @@ final class MessageFilter {
 
     /// Is this a request of a follower or candidate? A leader's message is not: a removed leader
     /// leads until it has handed over.
-    private static boolean isQuestion(Message message) {
+    private static boolean isRequest(Message message) {
         return switch (message) {
             case Message.RequestPreVote _, Message.RequestVote _, Message.RequestReadIndex _ ->
                     true;
@@ -69,13 +69,13 @@ final class MessageFilter {
         };
     }
 
-    private boolean isOutsider(MemberId from) {
+    private boolean isNonMember(MemberId from) {
         return !from.equals(state.leader())
                 && !state.membership().isMember(from)
                 && !state.committedMembership().membership().isMember(from);
     }
 
-    private boolean mayBeHeard(MemberId from, Message message) {
+    private boolean acceptsFromNonMember(MemberId from, Message message) {
         return switch (message) {
             case Message.RequestPreVote _ -> true; // Asks, and changes nothing.
             case Message.PreVote _, Message.Vote _, Message.Removed _ ->
@@ -109,6 +109,6 @@ final class MessageFilter {
             return state.leader() == null;
         }
         return !state.committedMembership().membership().retired().contains(from)
-                && !state.roleState().isLoyal(state.now());
+                && !state.roleState().hasLiveLeader(state.now());
     }
 }

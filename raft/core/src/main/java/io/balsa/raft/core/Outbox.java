@@ -83,7 +83,7 @@ final class Outbox {
     /// accepts no writes, such messages are dropped, because they would pile up and be outdated.
     private List<Send> takeWaiting(CoreState state) {
         var waiting = new ArrayList<Send>();
-        var ballotIsDurable = state.ballot().promisesTheSameAs(state.durability().ballot());
+        var ballotIsDurable = state.ballot().hasSameTermAndVote(state.durability().ballot());
         if (!ballotIsDurable) {
             waiting.addAll(sends);
             sends.clear();
@@ -106,7 +106,7 @@ final class Outbox {
             effects.add(new Effect.Restore(restored));
         }
         var commit = Math.min(state.commit(), durable);
-        if (commit > committed && !state.installation().isUnderWay()) {
+        if (commit > committed && !state.installation().isInProgress()) {
             committed = commit;
             effects.add(new Effect.Commit(commit));
         }

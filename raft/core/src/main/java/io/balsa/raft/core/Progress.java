@@ -26,7 +26,7 @@ final class Progress {
     private long notifiedCommit;
     private long acknowledgedStamp = Message.NO_STAMP;
     private long heardAt;
-    private long movedAt;
+    private long lastProgressAt;
     private int timesStuck;
 
     /// The stamp of the last message, and that stamp when `matched` last increased.
@@ -76,12 +76,12 @@ final class Progress {
     /// @param needed an unproven follower must have the log up to here, and what it acknowledged
     boolean onResponse(Message.Acknowledgement answer, long needed, long now) {
         var lost = Math.max(needed, matched);
-        var isOfUse = accepts(answer.stamp()) && unproven.onResponse(answer, sentStamp, lost);
-        if (isOfUse && answer.stamp() > acknowledgedStamp) {
+        var isAccepted = accepts(answer.stamp()) && unproven.onResponse(answer, sentStamp, lost);
+        if (isAccepted && answer.stamp() > acknowledgedStamp) {
             acknowledgedStamp = answer.stamp();
             heardAt = now;
         }
-        return isOfUse;
+        return isAccepted;
     }
 
     FollowerLogTrust.Unproven unproven() {
@@ -90,7 +90,7 @@ final class Progress {
 
     /// May this follower have lost something? Then its answers count for no quorum.
     boolean isUnproven() {
-        return unproven.isSo();
+        return unproven.isActive();
     }
 
     /// The follower reports whether its disk accepts writes.
@@ -111,13 +111,13 @@ final class Progress {
     boolean isReadyFor(long bytes, Limits limits) {
         return switch (phase) {
             case PROBING -> !isProbeSent;
-            case REPLICATING -> hasRoomFor(bytes, limits);
+            case REPLICATING -> hasCapacityFor(bytes, limits);
             case SNAPSHOT, ISOLATED -> false;
         };
     }
 
     /// May this many more bytes be sent? If nothing is in flight, one message is always allowed.
-    private boolean hasRoomFor(long bytes, Limits limits) {
+    private boolean hasCapacityFor(long bytes, Limits limits) {
         return inFlight.isEmpty()
                 || (inFlight.size() < limits.inFlightMessagesMax()
                         && inFlight.bytes() + bytes <= limits.inFlightBytesMax());
@@ -140,7 +140,7 @@ final class Progress {
 
     void onSent(long lastIndex, long bytes, long now) {
         if (inFlight.isEmpty()) {
-            movedAt = now;
+            lastProgressAt = now;
         }
         if (phase == Phase.PROBING) {
             isProbeSent = true;
@@ -150,7 +150,7 @@ final class Progress {
         }
     }
 
-    boolean isUnaware(long commit) {
+    boolean needsCommitNotice(long commit) {
         return phase == Phase.REPLICATING && notifiedCommit < commit;
     }
 
@@ -165,7 +165,7 @@ final class Progress {
         }
         matched = Math.max(matched, index);
         matchedStamp = sentStamp;
-        movedAt = now;
+        lastProgressAt = now;
         if (phase == Phase.PROBING) {
             phase = Phase.REPLICATING;
             isProbeSent = false;
@@ -207,7 +207,7 @@ final class Progress {
         if (getsEntries()) {
             probe();
             isProbeSent = true;
-            movedAt = LONG_AGO;
+            lastProgressAt = LONG_AGO;
         }
     }
 
@@ -232,7 +232,8 @@ final class Progress {
     /// Has something been in flight for longer than `patience` without an answer? The patience
     /// doubles each time, because sending again makes a slow follower slower.
     boolean isStuck(long now, long timeout) {
-        return (isProbeSent || !inFlight.isEmpty()) && movedAt <= now - (timeout << timesStuck);
+        return (isProbeSent || !inFlight.isEmpty())
+                && lastProgressAt <= now - (timeout << timesStuck);
     }
 
     FollowerProgress describe() {
@@ -265,9 +266,9 @@ final class Progress {
         return phase == Phase.SNAPSHOT && !isProbeSent && canWrite();
     }
 
-    void onSnapshotAsked(long now) {
+    void onSnapshotRequested(long now) {
         isProbeSent = true;
-        movedAt = now;
+        lastProgressAt = now;
     }
 
     /// The follower has everything that was purged, so it can get entries.
@@ -281,7 +282,7 @@ final class Progress {
         if (phase == Phase.SNAPSHOT) {
             enter(Phase.PROBING);
             isProbeSent = true;
-            movedAt = now;
+            lastProgressAt = now;
         }
     }
 
@@ -290,7 +291,7 @@ final class Progress {
     /// Does the follower deny an entry that it had acknowledged before a message with this stamp
     /// was sent? That proves that it lost the entry. Within a term, a follower never drops an entry
     /// that its leader has, and message order cannot explain it.
-    boolean isDenied(long rejected, long stamp) {
+    boolean deniesAcknowledgedEntry(long rejected, long stamp) {
         return rejected <= matched && stamp > matchedStamp;
     }
 
@@ -301,11 +302,11 @@ final class Progress {
     /// Nothing that this follower has said so far counts any more.
     void isolate() {
         enter(Phase.ISOLATED);
-        forgetAnswers();
+        resetAcknowledgements();
         unproven.forget();
     }
 
-    private void forgetAnswers() {
+    private void resetAcknowledgements() {
         matched = 0;
         acknowledgedStamp = Message.NO_STAMP;
     }
@@ -317,7 +318,7 @@ final class Progress {
 
     /// The follower starts again with what it has.
     void readmit(long next) {
-        forgetAnswers();
+        resetAcknowledgements();
         lostStamp = sentStamp;
         isReadmitted = true;
         probeFrom(next);

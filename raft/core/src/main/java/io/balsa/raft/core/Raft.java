@@ -84,7 +84,7 @@ public final class Raft {
     }
 
     private void onMessage(MemberId from, Message message) {
-        if (messageFilter.turnsAway(from, message)) {
+        if (messageFilter.rejects(from, message)) {
             return;
         }
         if (message.term() > state.term() && Election.advancesTerm(message)) {
@@ -128,7 +128,7 @@ public final class Raft {
                 if (message instanceof Message.ReadIndex(_, var requestId, var index)
                         && followerState.reads() != null) {
                     followerReplication.learnCommit(followerState, index);
-                    followerState.reads().onAnswer(requestId, index);
+                    followerState.reads().onResponse(requestId, index);
                 }
             }
             case CandidateState _ when message instanceof Message.Vote vote ->

@@ -25,7 +25,7 @@ final class RaftLog {
     private long changedAfter = NOTHING;
 
     /// Knows the sizes of all entries that the shell was told of.
-    private final EntrySizes toldSizes;
+    private final EntrySizes reportedSizes;
 
     /// The sizes of the entries that were proposed since then, by their proposals.
     private int[] freshSizes = new int[64];
@@ -39,7 +39,7 @@ final class RaftLog {
         starts = new ArrayList<>(slice.termStarts());
         lastIndex = slice.lastIndex();
         memberships = Memberships.of(slice, persisted.snapshot());
-        toldSizes = sizes;
+        reportedSizes = sizes;
         check(
                 persisted.snapshot() == null || contains(persisted.snapshot().last()),
                 "the log begins where the snapshot ends, or before");
@@ -133,7 +133,7 @@ final class RaftLog {
     /// The size in bytes of the payload of the entry at `index`.
     int bytesAt(long index) {
         return index < firstFresh
-                ? toldSizes.bytesAt(index)
+                ? reportedSizes.bytesAt(index)
                 : freshSizes[(int) (index - firstFresh)];
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /// When a joint membership is committed, the leader appends the final one by itself, also if
 /// another leader began the change.
 final class Reconfiguration {
-    private static final int UNALTERED_MAX = 1_024;
+    private static final int NO_OP_CHANGES_MAX = 1_024;
 
     private final CoreState state;
     private final LeaderState leaderState;
@@ -38,7 +38,7 @@ final class Reconfiguration {
 
     void request(Event.MembershipChangeRequested request) {
         var current = state.effectiveMembership();
-        var removedLearner = unwantedBy(request.what());
+        var removedLearner = awaitedLearnerRemovedBy(request.what());
         var reason = rejection(request, current, removedLearner);
         if (reason != null) {
             refuse(request.change(), reason);
@@ -73,8 +73,8 @@ final class Reconfiguration {
     private @Nullable ChangeRejection missing(Membership target) {
         var lagging = catchUp.lagging(target);
         var answering = target.voters();
-        answering.removeIf(
-                voter -> !voter.equals(state.self()) && !leaderState.followers().isHeard(voter));
+        answering.removeIf(voter ->
+                !voter.equals(state.self()) && !leaderState.followers().isRecentlyActive(voter));
         if (lagging.isEmpty() && target.isQuorum(answering)) {
             return null;
         }
@@ -87,8 +87,8 @@ final class Reconfiguration {
     }
 
     private void confirm(long change, MembershipEntry current) {
-        if (noOpChanges.size() >= UNALTERED_MAX) {
-            refuse(change, new ChangeRejection.TooManyNoOpChanges(UNALTERED_MAX));
+        if (noOpChanges.size() >= NO_OP_CHANGES_MAX) {
+            refuse(change, new ChangeRejection.TooManyNoOpChanges(NO_OP_CHANGES_MAX));
             return;
         }
         noOpChanges.add(new NoOpChange(change, current, leaderState.nextStamp()));
@@ -112,7 +112,7 @@ final class Reconfiguration {
     /// If somebody removes a learner for which the current change waits, that change ends. There is
     /// no other way to end it if the learner answers but never catches up. Null if `what` removes
     /// no such learner.
-    private @Nullable MemberId unwantedBy(MembershipChange what) {
+    private @Nullable MemberId awaitedLearnerRemovedBy(MembershipChange what) {
         var removed = new TreeSet<MemberId>();
         if (catchUp.wanted() != null
                 && addRemovedLearners(what, removed)
@@ -195,7 +195,7 @@ final class Reconfiguration {
     }
 
     /// Continues with changes that wait for learners.
-    void goOn() {
+    void advance() {
         catchUp.onFlush();
         while (!noOpChanges.isEmpty()
                 && noOpChanges.getFirst().stamp() <= leaderState.quorumStamp()) {
@@ -208,13 +208,13 @@ final class Reconfiguration {
             return;
         }
         if (catchUp.wanted() != null) {
-            goOn(catchUp.wanted(), current.membership());
+            advance(catchUp.wanted(), current.membership());
         } else {
             promote(current.membership());
         }
     }
 
-    private void goOn(MembershipChange wanted, Membership current) {
+    private void advance(MembershipChange wanted, Membership current) {
         switch (wanted.appliedTo(current)) {
             case MembershipChange.Impossible(var why) -> giveUp(why);
             case MembershipChange.Target(var target) -> {
@@ -222,7 +222,7 @@ final class Reconfiguration {
                 if (lagging.isEmpty()) {
                     catchUp.end();
                     begin(target);
-                } else if (catchUp.isHopeless(lagging)) {
+                } else if (catchUp.hasTimedOut(lagging)) {
                     giveUp(new ChangeRejection.NotCaughtUp(lagging.getFirst()));
                 }
             }

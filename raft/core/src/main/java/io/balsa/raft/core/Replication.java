@@ -28,7 +28,7 @@ final class Replication {
             follower.awaitSnapshot();
         }
         if (follower.wantsSnapshot()) {
-            follower.onSnapshotAsked(state.now());
+            follower.onSnapshotRequested(state.now());
             state.outbox().emit(new Effect.SendSnapshot(member, state.term()));
         }
         return follower.next() <= base;

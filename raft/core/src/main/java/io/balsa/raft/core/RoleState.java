@@ -10,7 +10,7 @@ sealed interface RoleState permits FollowerState, CandidateState, LeaderState {
     @Nullable MemberId leader();
 
     /// Must this member refuse votes because its leader may be alive (Raft thesis §4.2.3)?
-    boolean isLoyal(long now);
+    boolean hasLiveLeader(long now);
 
     /// When this role must act, even if nothing else happens.
     long deadline();

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /// machine restores it.
 final class SnapshotInstallation {
     private @Nullable SnapshotMetadata unwritten;
-    private @Nullable SnapshotMetadata underWay;
+    private @Nullable SnapshotMetadata inProgress;
 
     /// Begins to install `snapshot`. Returns a snapshot that it replaces before its installation
     /// was reported; null if there is none.
     @Nullable SnapshotMetadata begin(SnapshotMetadata snapshot) {
         var superseded = unwritten;
         unwritten = snapshot;
-        underWay = snapshot;
+        inProgress = snapshot;
         return superseded;
     }
 
@@ -24,18 +24,18 @@ final class SnapshotInstallation {
         return snapshot;
     }
 
-    boolean isUnderWay() {
-        return underWay != null;
+    boolean isInProgress() {
+        return inProgress != null;
     }
 
     /// The snapshot that is now on disk, because everything up to `durableIndex` is; null if there
     /// is none. Returned once.
     @Nullable SnapshotMetadata finish(long durableIndex) {
-        var snapshot = underWay;
+        var snapshot = inProgress;
         if (snapshot == null || durableIndex < snapshot.last().index()) {
             return null;
         }
-        underWay = null;
+        inProgress = null;
         return snapshot;
     }
 }

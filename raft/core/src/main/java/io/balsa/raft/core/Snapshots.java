@@ -30,21 +30,21 @@ final class Snapshots {
     void onSaved(SnapshotMetadata snapshot) {
         if (snapshot.last().index() > saved.index()) {
             saved = snapshot.last();
-            purgeBehindTail();
+            purgeToRetention();
         }
     }
 
     /// While a snapshot is being sent to a follower, all later entries stay. Otherwise the follower
     /// would need another snapshot at once.
-    private void purgeBehindTail() {
+    private void purgeToRetention() {
         if (!(state.roleState() instanceof LeaderState leaderState)
                 || !leaderState.followers().awaitSnapshot()) {
-            purge(retainedBehind(saved.index()));
+            purge(retentionBase(saved.index()));
         }
     }
 
     /// The entry after which the kept part up to `index` begins.
-    private long retainedBehind(long index) {
+    private long retentionBase(long index) {
         var retention = state.config().options().retention();
         var base = Math.max(state.log().base().index(), index - retention.entriesMax());
         var bytes = 0L;
@@ -111,7 +111,7 @@ final class Snapshots {
     void onFailed(MemberId to) {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.onSnapshotFailed(to);
-            purgeBehindTail();
+            purgeToRetention();
         }
     }
 }

@@ -19,10 +19,10 @@ class UnprovenFollowerTest {
     @Test
     void beginsWithTheWordOfTheFollowerAndEndsWithAnAnswerToWhatWasSentLater() {
         assertThat(hear(90, 77)).isTrue();
-        assertThat(unproven.isSo()).isTrue();
+        assertThat(unproven.isActive()).isTrue();
 
         assertThat(hear(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
-        assertThat(unproven.isSo()).isFalse();
+        assertThat(unproven.isActive()).isFalse();
     }
 
     /// Such an answer was sent before the follower lost its disk.
@@ -32,7 +32,7 @@ class UnprovenFollowerTest {
 
         assertThat(hear(SENT, Message.NO_UNPROVEN_ID)).isFalse();
 
-        assertThat(unproven.isSo()).isTrue();
+        assertThat(unproven.isActive()).isTrue();
     }
 
     @Test
@@ -43,7 +43,7 @@ class UnprovenFollowerTest {
 
         assertThat(hear(95, 77)).isTrue();
 
-        assertThat(unproven.isSo()).isFalse();
+        assertThat(unproven.isActive()).isFalse();
     }
 
     @Test
@@ -83,7 +83,7 @@ class UnprovenFollowerTest {
         assertThat(hear(SENT, 76)).isFalse();
         assertThat(hear(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
 
-        assertThat(unproven.isSo()).isFalse();
+        assertThat(unproven.isActive()).isFalse();
     }
 
     /// Answers to a snapshot have no stamp.
@@ -92,7 +92,7 @@ class UnprovenFollowerTest {
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
         hear(90, 77);
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isFalse();
-        assertThat(unproven.isSo()).isTrue();
+        assertThat(unproven.isActive()).isTrue();
         hear(SENT + 1, Message.NO_UNPROVEN_ID);
 
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
@@ -104,7 +104,7 @@ class UnprovenFollowerTest {
         unproven.hear(new Appended(2, 8, 90, 77), SENT, 5);
         assertThat(unproven.hasCaughtUp()).isTrue();
         unproven.forget();
-        assertThat(unproven.isSo()).isFalse();
+        assertThat(unproven.isActive()).isFalse();
 
         unproven.hear(new Appended(2, 1, 200, 77), 200, 5);
 
@@ -119,6 +119,6 @@ class UnprovenFollowerTest {
 
         hear(200, 77);
 
-        assertThat(unproven.isSo()).isTrue();
+        assertThat(unproven.isActive()).isTrue();
     }
 }

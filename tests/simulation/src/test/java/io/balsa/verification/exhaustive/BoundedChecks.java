@@ -1,11 +1,11 @@
 package io.balsa.verification.exhaustive;
 
-import static io.balsa.verification.exhaustive.Bounds.Requests.ADD_A_VOTER;
-import static io.balsa.verification.exhaustive.Bounds.Requests.A_LOST_DISK;
-import static io.balsa.verification.exhaustive.Bounds.Requests.A_READ;
-import static io.balsa.verification.exhaustive.Bounds.Requests.A_READ_OF_ANYBODY;
-import static io.balsa.verification.exhaustive.Bounds.Requests.NOTHING_ELSE;
-import static io.balsa.verification.exhaustive.Bounds.Requests.REMOVE_A_VOTER;
+import static io.balsa.verification.exhaustive.Bounds.Requests.ADD_VOTER;
+import static io.balsa.verification.exhaustive.Bounds.Requests.LOST_DISK;
+import static io.balsa.verification.exhaustive.Bounds.Requests.PROPOSALS_ONLY;
+import static io.balsa.verification.exhaustive.Bounds.Requests.READ_ON_ANY_MEMBER;
+import static io.balsa.verification.exhaustive.Bounds.Requests.READ_ON_LEADER;
+import static io.balsa.verification.exhaustive.Bounds.Requests.REMOVE_VOTER;
 import static io.balsa.verification.exhaustive.Bounds.Requests.TRANSFER;
 
 import java.util.function.Function;
@@ -14,30 +14,30 @@ import java.util.function.Function;
 public final class BoundedChecks implements Function<String, String> {
     /// These take seconds each.
     static final Bounds[] SMALL = {
-        new Bounds(3, 2, 1, 1, 2, false, false, NOTHING_ELSE),
-        new Bounds(3, 2, 1, 2, 0, true, false, NOTHING_ELSE),
-        new Bounds(3, 2, 0, 1, 0, false, true, NOTHING_ELSE),
-        new Bounds(3, 3, 0, 1, 0, false, false, NOTHING_ELSE),
-        new Bounds(3, 2, 1, 1, 0, false, false, ADD_A_VOTER),
-        new Bounds(3, 2, 1, 0, 0, false, false, REMOVE_A_VOTER),
+        new Bounds(3, 2, 1, 1, 2, false, false, PROPOSALS_ONLY),
+        new Bounds(3, 2, 1, 2, 0, true, false, PROPOSALS_ONLY),
+        new Bounds(3, 2, 0, 1, 0, false, true, PROPOSALS_ONLY),
+        new Bounds(3, 3, 0, 1, 0, false, false, PROPOSALS_ONLY),
+        new Bounds(3, 2, 1, 1, 0, false, false, ADD_VOTER),
+        new Bounds(3, 2, 1, 0, 0, false, false, REMOVE_VOTER),
         new Bounds(2, 3, 2, 1, 0, false, false, TRANSFER),
-        new Bounds(3, 3, 0, 0, 0, false, false, A_READ),
-        new Bounds(2, 3, 1, 0, 0, false, false, A_READ_OF_ANYBODY),
-        new Bounds(3, 2, 0, 1, 0, false, false, A_LOST_DISK)
+        new Bounds(3, 3, 0, 0, 0, false, false, READ_ON_LEADER),
+        new Bounds(2, 3, 1, 0, 0, false, false, READ_ON_ANY_MEMBER),
+        new Bounds(3, 2, 0, 1, 0, false, false, LOST_DISK)
     };
 
     /// These take up to some minutes each.
     static final Bounds[] LARGE = {
-        new Bounds(3, 3, 1, 1, 0, false, false, NOTHING_ELSE),
-        new Bounds(3, 3, 1, 0, 0, true, false, NOTHING_ELSE),
-        new Bounds(3, 3, 0, 1, 1, false, false, NOTHING_ELSE),
-        new Bounds(3, 3, 1, 0, 1, false, false, NOTHING_ELSE),
+        new Bounds(3, 3, 1, 1, 0, false, false, PROPOSALS_ONLY),
+        new Bounds(3, 3, 1, 0, 0, true, false, PROPOSALS_ONLY),
+        new Bounds(3, 3, 0, 1, 1, false, false, PROPOSALS_ONLY),
+        new Bounds(3, 3, 1, 0, 1, false, false, PROPOSALS_ONLY),
         new Bounds(3, 3, 1, 0, 0, false, false, TRANSFER),
-        new Bounds(3, 3, 1, 1, 0, false, false, ADD_A_VOTER),
-        new Bounds(3, 3, 1, 0, 0, false, false, REMOVE_A_VOTER),
-        new Bounds(3, 3, 1, 0, 0, false, false, A_READ),
-        new Bounds(3, 3, 0, 0, 0, false, false, A_READ_OF_ANYBODY),
-        new Bounds(3, 3, 0, 1, 0, false, false, A_LOST_DISK)
+        new Bounds(3, 3, 1, 1, 0, false, false, ADD_VOTER),
+        new Bounds(3, 3, 1, 0, 0, false, false, REMOVE_VOTER),
+        new Bounds(3, 3, 1, 0, 0, false, false, READ_ON_LEADER),
+        new Bounds(3, 3, 0, 0, 0, false, false, READ_ON_ANY_MEMBER),
+        new Bounds(3, 3, 0, 1, 0, false, false, LOST_DISK)
     };
 
     /// All bounds, whatever requests they allow.

@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 /// @param requestsMax the number of proposals and other requests together
 /// @param crashesMax the number of crashes with a restart, of any members, also in the middle of a
 ///   write
-/// @param writesUnderWayMax the number of unfinished writes with which a member continues. With 0,
-///   a member takes no step while it writes, but a crash may still happen in the middle of the
+/// @param writesInProgressMax the number of unfinished writes with which a member continues. With
+///   0, a member takes no step while it writes, but a crash may still happen in the middle of the
 ///   write
 /// @param heartbeats whether heartbeats are sent; otherwise all of them are lost
 /// @param preVotes whether members ask for pre-votes; otherwise they start elections at once, as an
@@ -27,31 +27,31 @@ public record Bounds(
         long termMax,
         int requestsMax,
         int crashesMax,
-        int writesUnderWayMax,
+        int writesInProgressMax,
         boolean heartbeats,
         boolean preVotes,
         Requests requests) {
 
     public Bounds {
-        if (requests == Requests.A_LOST_DISK && crashesMax > 1) {
+        if (requests == Requests.LOST_DISK && crashesMax > 1) {
             throw new IllegalArgumentException("nothing holds when more than one disk is lost");
         }
     }
 
     public enum Requests {
-        NOTHING_ELSE,
+        PROPOSALS_ONLY,
         /// Make the last member a voter.
-        ADD_A_VOTER,
+        ADD_VOTER,
         /// Remove any one voter.
-        REMOVE_A_VOTER,
+        REMOVE_VOTER,
         /// Transfer leadership to any other voter.
         TRANSFER,
         /// One linearizable read, of a leader.
-        A_READ,
+        READ_ON_LEADER,
         /// One linearizable read, of any member.
-        A_READ_OF_ANYBODY,
+        READ_ON_ANY_MEMBER,
         /// No request, but the member that crashes finds its disk empty. Only one member may.
-        A_LOST_DISK
+        LOST_DISK
     }
 
     /// What an exploration must meet to be of any use, by the names in [ExplorationReport#seen()].
@@ -62,27 +62,28 @@ public record Bounds(
         LongStream.rangeClosed(2, termMax).mapToObj(Interner::ledIn).forEach(purpose::add);
         purpose.addAll(
                 switch (requests) {
-                    case NOTHING_ELSE -> List.of();
-                    case ADD_A_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED");
-                    case REMOVE_A_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED", "Removed");
+                    case PROPOSALS_ONLY -> List.of();
+                    case ADD_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED");
+                    case REMOVE_VOTER -> List.of("joint IN_FORCE", "joint COMMITTED", "Removed");
                     case TRANSFER -> List.of("TimeoutNow");
-                    case A_READ -> List.of("ReadAsked", "ReadAnswered", "HeartbeatResponse");
-                    case A_READ_OF_ANYBODY ->
-                            List.of("ReadAsked", "ReadAnswered", "RequestReadIndex", "ReadIndex");
-                    case A_LOST_DISK -> List.of("Proven");
+                    case READ_ON_LEADER ->
+                            List.of("ReadRequested", "ReadServed", "HeartbeatResponse");
+                    case READ_ON_ANY_MEMBER ->
+                            List.of("ReadRequested", "ReadServed", "RequestReadIndex", "ReadIndex");
+                    case LOST_DISK -> List.of("Proven");
                 });
         return purpose;
     }
 
     /// The possible contents of a member's disk after a crash with these writes unfinished.
-    List<DiskImage> afterCrash(DiskImage disk, List<Effect.Persist> underWay) {
-        return requests == Requests.A_LOST_DISK
+    List<DiskImage> afterCrash(DiskImage disk, List<Effect.Persist> inProgress) {
+        return requests == Requests.LOST_DISK
                 ? List.of(DiskImage.EMPTY)
-                : disk.afterCrash(underWay);
+                : disk.afterCrash(inProgress);
     }
 
     int voters() {
-        return requests == Requests.ADD_A_VOTER ? members - 1 : members;
+        return requests == Requests.ADD_VOTER ? members - 1 : members;
     }
 
     /// Reads the numbers and switches, in order, separated by commas.

@@ -30,17 +30,17 @@ final class CanonicalState {
                     "CoreState.freshNumber",
                     "CoreState.heardAt",
                     "FollowerState.campaignAt",
-                    "FollowerState.loyalUntil",
+                    "FollowerState.stickyUntil",
                     "CandidateState.retryAt",
                     "CandidateState.isBehind",
                     "LeaderState.heartbeatAt",
                     "LeaderState.stamp",
                     "LeaderState.stampLead",
                     "CampaignPolicy.random",
-                    "RaftLog.toldSizes",
+                    "RaftLog.reportedSizes",
                     "RaftLog.freshSizes",
                     "Progress.heardAt",
-                    "Progress.movedAt",
+                    "Progress.lastProgressAt",
                     "Progress.sentStamp",
                     "Progress.matchedStamp",
                     "Progress.lostStamp",
@@ -59,13 +59,13 @@ final class CanonicalState {
                     "Unproven.sinceStamp",
                     "RemovalNotice.giveUpAt",
                     "LeadershipTransfer.giveUpAt",
-                    "LeadershipTransfer.tellAt");
+                    "LeadershipTransfer.timeoutNowAt");
 
     /// Stamps of which it counts whether they were set.
     private static final Set<String> MARKS =
             Set.of(
                     "LearnerCatchUp.committedStamp",
-                    "RemovalNotice.toldStamp",
+                    "RemovalNotice.notifiedStamp",
                     "LeaderReads.roundStamp");
 
     /// Lists whose order means nothing.
@@ -213,7 +213,7 @@ final class CanonicalState {
         switch (part.kind) {
             case VALUE -> add(part.field.get(thing));
             case UNORDERED_LIST -> addSorted((Collection<?>) part.field.get(thing));
-            case MOMENT -> addMoment(part.field.getLong(thing));
+            case MOMENT -> addInstant(part.field.getLong(thing));
             case MARK -> {
                 var stamp = part.field.getLong(thing);
                 add(stamp == Long.MAX_VALUE || stamp == Long.MIN_VALUE);
@@ -221,7 +221,7 @@ final class CanonicalState {
         }
     }
 
-    private void addMoment(long moment) {
+    private void addInstant(long moment) {
         if (moment == Long.MAX_VALUE || moment <= now) {
             text.append(moment <= now ? "past" : "never");
         } else {

@@ -44,11 +44,11 @@ record DiskImage(Ballot ballot, List<Long> terms, List<MembershipEntry> membersh
 
     /// The possible contents after a crash with these writes unfinished. Writes reach the disk in
     /// order, and each of them from its beginning.
-    List<DiskImage> afterCrash(List<Effect.Persist> underWay) {
+    List<DiskImage> afterCrash(List<Effect.Persist> inProgress) {
         var images = new ArrayList<DiskImage>();
         var done = this;
         images.add(done);
-        for (var write : underWay) {
+        for (var write : inProgress) {
             if (write.ballot() != null) {
                 images.add(done.withBallot(write.ballot()));
             }

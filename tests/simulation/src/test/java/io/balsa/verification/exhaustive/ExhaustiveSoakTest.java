@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.util.stream.Stream;
 
 /// Explores groups that are too large for a build: `mvn -Psoak -pl tests/simulation -am verify
-/// -Dtest=ExhaustiveSoakTest`. `-Dcheck.bounds=3,3,1,1,0,false,false,NOTHING_ELSE` tries other
+/// -Dtest=ExhaustiveSoakTest`. `-Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY` tries other
 /// bounds, in the order of the components of [Bounds].
 @Tag("soak")
 class ExhaustiveSoakTest {

@@ -26,7 +26,7 @@ final class Exploration {
     private final Interner interner;
     private final Stepper stepper;
     private final VisitedStates visited;
-    private final List<Step> askingLeaders;
+    private final List<Step> leaderRequests;
     private final ArrayDeque<Frame> way = new ArrayDeque<>();
 
     // The current state of the search.
@@ -66,7 +66,7 @@ final class Exploration {
         interner = new Interner(bounds.members(), bounds.voters());
         stepper = new Stepper(bounds, interner);
         visited = new VisitedStates(interner);
-        askingLeaders = RequestSteps.ofLeaders(bounds);
+        leaderRequests = RequestSteps.ofLeaders(bounds);
         members = new ExploredMemberState[bounds.members()];
         past = new PathHistory(interner);
     }
@@ -128,7 +128,7 @@ final class Exploration {
     private List<Move> moves() {
         var moves = new ArrayList<Move>();
         for (var at = 0; at < members.length; at++) {
-            addHearing(at, moves);
+            addDeliveries(at, moves);
         }
         for (var at = 0; at < members.length; at++) {
             for (var step : ownSteps(members[at])) {
@@ -138,7 +138,7 @@ final class Exploration {
         return moves;
     }
 
-    private void addHearing(int at, List<Move> moves) {
+    private void addDeliveries(int at, List<Move> moves) {
         var member = members[at];
         if (isBusy(member)) {
             return;
@@ -158,8 +158,8 @@ final class Exploration {
     }
 
     private boolean isBusy(ExploredMemberState member) {
-        return bounds.writesUnderWayMax() > 0
-                && member.outside.underWay().size() >= bounds.writesUnderWayMax();
+        return bounds.writesInProgressMax() > 0
+                && member.outside.inProgress().size() >= bounds.writesInProgressMax();
     }
 
     private void addAll(int at, Step step, List<Outcome> outcomes, List<Move> moves) {
@@ -178,8 +178,8 @@ final class Exploration {
 
     private List<Step> ownSteps(ExploredMemberState member) {
         var steps = new ArrayList<Step>();
-        var underWay = member.outside.underWay();
-        if (!underWay.isEmpty()) {
+        var inProgress = member.outside.inProgress();
+        if (!inProgress.isEmpty()) {
             steps.add(new Step.FinishesAWrite());
         }
         if (!isBusy(member)) {
@@ -187,10 +187,11 @@ final class Exploration {
                 steps.add(new Step.SendsHeartbeats());
             }
             if (member.isLeader && used.requests() < bounds.requestsMax()) {
-                steps.addAll(askingLeaders);
+                steps.addAll(leaderRequests);
             }
-            if (!used.isReadAsked() && RequestSteps.isWorthARead(member, bounds, members, past)) {
-                steps.add(RequestSteps.FOR_A_READ);
+            if (!used.isReadRequested()
+                    && RequestSteps.isWorthReading(member, bounds, members, past)) {
+                steps.add(RequestSteps.READ_REQUEST);
             }
             if (!member.isLeader && member.term < bounds.termMax()) {
                 steps.add(new Step.Campaigns());
@@ -200,7 +201,7 @@ final class Exploration {
             }
         }
         if (used.crashes() < bounds.crashesMax()) {
-            var images = bounds.afterCrash(member.outside.disk(), underWay).size();
+            var images = bounds.afterCrash(member.outside.disk(), inProgress).size();
             for (var found = 0; found < images; found++) {
                 steps.add(new Step.Crashes(found));
             }
@@ -221,13 +222,13 @@ final class Exploration {
         }
         members[move.member] = next;
         used = used.and(move.step, outcome.isCrash());
-        if (move.step.equals(RequestSteps.FOR_A_READ)) {
-            var asked = new HistoryItem.ReadAsked(past.committed());
+        if (move.step.equals(RequestSteps.READ_REQUEST)) {
+            var asked = new HistoryItem.ReadRequested(past.committed());
             violation = past.add(new int[] {interner.intern(asked)});
         }
         var broken = past.add(outcome.items());
         violation = violation == null ? broken : violation;
-        hearWhatChangesNobody(before.size, next);
+        deliverStatelessMessages(before.size, next);
         if (violation == null && !isNew()) {
             leave(frame);
             return;
@@ -250,7 +251,7 @@ final class Exploration {
     /// If the receiver only answers a message, it can receive it at once: whatever could happen
     /// without the answer can also happen with it. This tries only new messages and those to the
     /// member that moved, because the others still ignore what they ignored before.
-    private void hearWhatChangesNobody(int fresh, ExploredMemberState moved) {
+    private void deliverStatelessMessages(int fresh, ExploredMemberState moved) {
         for (var position = 0; position < past.size() && violation == null; position++) {
             if (past.item(position) instanceof SentMessage sentMessage) {
                 var member = members[(int) sentMessage.to().value() - 1];

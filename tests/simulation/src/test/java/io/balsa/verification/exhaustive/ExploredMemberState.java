@@ -24,9 +24,9 @@ final class ExploredMemberState {
 
     /// The part of a member's state that is known without asking its core.
     ///
-    /// @param underWay the unfinished writes
+    /// @param inProgress the unfinished writes
     /// @param log the terms of the entries in memory
-    record Outside(DiskImage disk, List<Effect.Persist> underWay, List<Long> log) {}
+    record Outside(DiskImage disk, List<Effect.Persist> inProgress, List<Long> log) {}
 
     /// A possible outcome of a step.
     ///
@@ -53,7 +53,7 @@ final class ExploredMemberState {
     int[] codes = {};
 
     final Map<Step, List<Outcome>> local = new HashMap<>();
-    private final List<@Nullable List<Outcome>> ofLetters = new ArrayList<>();
+    private final List<@Nullable List<Outcome>> outcomesByMessage = new ArrayList<>();
 
     ExploredMemberState(
             Started started,
@@ -105,13 +105,13 @@ final class ExploredMemberState {
     }
 
     @Nullable List<Outcome> known(int sentMessage) {
-        return sentMessage < ofLetters.size() ? ofLetters.get(sentMessage) : null;
+        return sentMessage < outcomesByMessage.size() ? outcomesByMessage.get(sentMessage) : null;
     }
 
     void learn(int sentMessage, List<Outcome> outcomes) {
-        while (ofLetters.size() <= sentMessage) {
-            ofLetters.add(null);
+        while (outcomesByMessage.size() <= sentMessage) {
+            outcomesByMessage.add(null);
         }
-        ofLetters.set(sentMessage, outcomes);
+        outcomesByMessage.set(sentMessage, outcomes);
     }
 }

@@ -28,8 +28,8 @@ sealed interface HistoryItem permits SentMessage, HistoryItem.Fact {
     record Committed(EntryId entry, long inTerm) implements Fact {}
 
     /// A read was requested when entries up to `committed` were known to be committed.
-    record ReadAsked(long committed) implements Fact {}
+    record ReadRequested(long committed) implements Fact {}
 
     /// A read was answered with the state after the entry at `index`.
-    record ReadAnswered(long index) implements Fact {}
+    record ReadServed(long index) implements Fact {}
 }

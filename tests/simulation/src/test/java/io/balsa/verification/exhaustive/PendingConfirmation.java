@@ -47,7 +47,7 @@ final class PendingConfirmation {
 
     /// Whether the leader has received this question before. To receive it again would add one more
     /// waiting read each time, without end.
-    boolean isKnownQuestion(SentMessage sentMessage) {
+    boolean isDuplicateReadRequest(SentMessage sentMessage) {
         return sentMessage.message() instanceof Message.RequestReadIndex(var term, _, _, _)
                 && term == readTerm;
     }
@@ -60,14 +60,14 @@ final class PendingConfirmation {
     /// @param log the terms of its entries
     boolean isLate(List<Long> log) {
         return switch (requests) {
-            case ADD_A_VOTER -> hasCommittedInTerm(log);
-            case A_READ, A_READ_OF_ANYBODY -> isReadAsked() && hasCommittedInTerm(log);
-            case A_LOST_DISK -> isLeader() && unprovenTerm == raft.term();
-            case NOTHING_ELSE, REMOVE_A_VOTER, TRANSFER -> false;
+            case ADD_VOTER -> hasCommittedInTerm(log);
+            case READ_ON_LEADER, READ_ON_ANY_MEMBER -> isReadRequested() && hasCommittedInTerm(log);
+            case LOST_DISK -> isLeader() && unprovenTerm == raft.term();
+            case PROPOSALS_ONLY, REMOVE_VOTER, TRANSFER -> false;
         };
     }
 
-    private boolean isReadAsked() {
+    private boolean isReadRequested() {
         return readTerm == raft.term();
     }
 
@@ -79,8 +79,8 @@ final class PendingConfirmation {
     /// Whether the leader would wait for ever without heartbeats.
     boolean wantsHeartbeats(List<Long> log) {
         return switch (requests) {
-            case A_LOST_DISK -> isLate(log);
-            default -> isReadAsked() && isLate(log);
+            case LOST_DISK -> isLate(log);
+            default -> isReadRequested() && isLate(log);
         };
     }
 }

@@ -12,22 +12,22 @@ import java.util.TreeSet;
 
 /// The requests to members.
 final class RequestSteps {
-    static final Step FOR_A_READ = new Step.IsAsked(new Event.ReadRequested(1, false));
+    static final Step READ_REQUEST = new Step.ReceivesRequest(new Event.ReadRequested(1, false));
 
     private RequestSteps() {}
 
     /// The requests that only leaders get.
     static List<Step> ofLeaders(Bounds bounds) {
         var steps = new ArrayList<Step>();
-        steps.add(new Step.IsAsked(new Event.Proposed(1, 1, 1, 0)));
+        steps.add(new Step.ReceivesRequest(new Event.Proposed(1, 1, 1, 0)));
         switch (bounds.requests()) {
-            case NOTHING_ELSE, A_READ, A_READ_OF_ANYBODY, A_LOST_DISK -> {}
-            case ADD_A_VOTER -> {
+            case PROPOSALS_ONLY, READ_ON_LEADER, READ_ON_ANY_MEMBER, LOST_DISK -> {}
+            case ADD_VOTER -> {
                 var added = new TreeMap<MemberId, String>();
                 added.put(MemberId.of(bounds.members()), "");
                 steps.add(changing(new MembershipChange.AddVoters(added)));
             }
-            case REMOVE_A_VOTER -> {
+            case REMOVE_VOTER -> {
                 for (var id = 1; id <= bounds.members(); id++) {
                     var removed = new TreeSet<>(List.of(MemberId.of(id)));
                     steps.add(changing(new MembershipChange.RemoveVoters(removed, false)));
@@ -36,7 +36,7 @@ final class RequestSteps {
             case TRANSFER -> {
                 for (var id = 1; id <= bounds.members(); id++) {
                     var to = MemberId.of(id);
-                    steps.add(new Step.IsAsked(new Event.TransferRequested(1, to)));
+                    steps.add(new Step.ReceivesRequest(new Event.TransferRequested(1, to)));
                 }
             }
         }
@@ -44,23 +44,23 @@ final class RequestSteps {
     }
 
     private static Step changing(MembershipChange what) {
-        return new Step.IsAsked(new Event.MembershipChangeRequested(1, what, null));
+        return new Step.ReceivesRequest(new Event.MembershipChangeRequested(1, what, null));
     }
 
     /// Whether a read of this member could miss something. The answer depends on what the member
     /// knows to be committed, and that only grows until it crashes.
-    static boolean isWorthARead(
+    static boolean isWorthReading(
             ExploredMemberState member,
             Bounds bounds,
             ExploredMemberState[] members,
             PathHistory past) {
         return switch (bounds.requests()) {
-            case A_READ -> member.isLeader && member.commit < past.committed();
-            case A_READ_OF_ANYBODY ->
+            case READ_ON_LEADER -> member.isLeader && member.commit < past.committed();
+            case READ_ON_ANY_MEMBER ->
                     bounds.crashesMax() > 0
                             || Arrays.stream(members)
                                     .anyMatch(other -> other.commit < past.committed());
-            case NOTHING_ELSE, ADD_A_VOTER, REMOVE_A_VOTER, TRANSFER, A_LOST_DISK -> false;
+            case PROPOSALS_ONLY, ADD_VOTER, REMOVE_VOTER, TRANSFER, LOST_DISK -> false;
         };
     }
 }

@@ -6,8 +6,8 @@ import io.balsa.verification.exhaustive.HistoryItem.Elected;
 import io.balsa.verification.exhaustive.HistoryItem.Fact;
 import io.balsa.verification.exhaustive.HistoryItem.Followed;
 import io.balsa.verification.exhaustive.HistoryItem.Led;
-import io.balsa.verification.exhaustive.HistoryItem.ReadAnswered;
-import io.balsa.verification.exhaustive.HistoryItem.ReadAsked;
+import io.balsa.verification.exhaustive.HistoryItem.ReadRequested;
+import io.balsa.verification.exhaustive.HistoryItem.ReadServed;
 import io.balsa.verification.exhaustive.HistoryItem.Voted;
 
 import org.jspecify.annotations.Nullable;
@@ -53,14 +53,14 @@ final class SafetyRules {
                             && !(entry.index() <= log.size()
                                     && log.get((int) entry.index() - 1) == entry.term()) ->
                     "LeaderCompleteness";
-            case ReadAsked asked -> missed(asked, other);
-            case Led _, Voted _, Followed _, Committed _, Elected _, Created _, ReadAnswered _ ->
+            case ReadRequested asked -> missed(asked, other);
+            case Led _, Voted _, Followed _, Committed _, Elected _, Created _, ReadServed _ ->
                     null;
         };
     }
 
-    private static @Nullable String missed(ReadAsked asked, Fact other) {
-        return other instanceof ReadAnswered(var index) && index < asked.committed()
+    private static @Nullable String missed(ReadRequested asked, Fact other) {
+        return other instanceof ReadServed(var index) && index < asked.committed()
                 ? "ReadsSeeWhatWasCommitted"
                 : null;
     }

@@ -17,7 +17,7 @@ sealed interface Step {
     record SendsHeartbeats() implements Step {}
 
     /// A leader gets a request.
-    record IsAsked(Event request) implements Step {}
+    record ReceivesRequest(Event request) implements Step {}
 
     /// The oldest unfinished write is finished.
     record FinishesAWrite() implements Step {}

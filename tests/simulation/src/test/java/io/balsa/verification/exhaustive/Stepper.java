@@ -64,7 +64,7 @@ final class Stepper {
     List<Outcome> take(ExploredMemberState before, Step step) {
         coreSteps++;
         if (step instanceof Step.Crashes(var found)) {
-            var images = bounds.afterCrash(before.outside.disk(), before.outside.underWay());
+            var images = bounds.afterCrash(before.outside.disk(), before.outside.inProgress());
             return List.of(crash(before, images.get(found), new int[0]));
         }
         return new Turn(before).take(step);
@@ -81,7 +81,7 @@ final class Stepper {
         private final List<Taken> taken = new ArrayList<>();
         private final List<HistoryItem> items = new ArrayList<>();
         private final PendingConfirmation pendingConfirmation;
-        private final List<Effect.Persist> underWay;
+        private final List<Effect.Persist> inProgress;
         private DiskImage disk;
         private List<Long> log;
         private final List<Outcome> crashes = new ArrayList<>();
@@ -91,7 +91,7 @@ final class Stepper {
         Turn(ExploredMemberState before) {
             this.before = before;
             disk = before.outside.disk();
-            underWay = new ArrayList<>(before.outside.underWay());
+            inProgress = new ArrayList<>(before.outside.inProgress());
             log = before.outside.log();
             raft = begun(before.started);
             pendingConfirmation = new PendingConfirmation(bounds.requests(), raft);
@@ -111,8 +111,8 @@ final class Stepper {
             }
             try {
                 act(step);
-                while (bounds.writesUnderWayMax() == 0 && !underWay.isEmpty()) {
-                    bounds.afterCrash(disk, underWay)
+                while (bounds.writesInProgressMax() == 0 && !inProgress.isEmpty()) {
+                    bounds.afterCrash(disk, inProgress)
                             .forEach(found -> crashes.add(crash(before, found, numbers())));
                     finishWrite();
                 }
@@ -132,7 +132,7 @@ final class Stepper {
             if (isLeader()) {
                 items.add(new HistoryItem.Led(before.started.self(), raft.term()));
             }
-            var outside = new Outside(disk, List.copyOf(underWay), log);
+            var outside = new Outside(disk, List.copyOf(inProgress), log);
             var after =
                     new ExploredMemberState(
                             before.started, outside, Inside.of(raft), before, taken);
@@ -150,7 +150,7 @@ final class Stepper {
         private void act(Step step) {
             switch (step) {
                 case Step.Hears(var sentMessage)
-                        when pendingConfirmation.isKnownQuestion(sentMessage) -> {}
+                        when pendingConfirmation.isDuplicateReadRequest(sentMessage) -> {}
                 case Step.Hears(var sentMessage) ->
                         tell(
                                 new Event.Received(
@@ -169,14 +169,14 @@ final class Stepper {
                     now += HEARTBEAT;
                     tell(new Event.TimePassed());
                 }
-                case Step.IsAsked(var request) -> tell(request);
+                case Step.ReceivesRequest(var request) -> tell(request);
                 case Step.FinishesAWrite() -> finishWrite();
                 case Step.Crashes _ -> throw new IllegalStateException("no step of a core");
             }
         }
 
         private void finishWrite() {
-            var write = underWay.removeFirst();
+            var write = inProgress.removeFirst();
             disk = disk.after(write);
             write.then().forEach(this::send);
             tell(new Event.Persisted(write.sequence()));
@@ -194,7 +194,7 @@ final class Stepper {
         private void carryOut(Effect effect) {
             switch (effect) {
                 case Effect.Persist write -> {
-                    underWay.add(MessageNormalizer.of(write, isLeader(), isLate()));
+                    inProgress.add(MessageNormalizer.of(write, isLeader(), isLate()));
                     if (write.log() != null) {
                         noteLog(write.log().entries());
                     }
@@ -206,7 +206,7 @@ final class Stepper {
                     items.add(new HistoryItem.Created(id));
                     items.add(new HistoryItem.Elected(before.started.self(), id.term(), log));
                 }
-                case Effect.ReadAt(_, var index) -> items.add(new HistoryItem.ReadAnswered(index));
+                case Effect.ReadAt(_, var index) -> items.add(new HistoryItem.ReadServed(index));
                 case Effect.Commit(var index) when index > disk.terms().size() ->
                         violation = "CommittedStays: not on this member's disk";
                 default -> {}
@@ -265,7 +265,7 @@ final class Stepper {
         /// member wrote for itself before it lost its disk.
         private void noteVote(long term, MemberId candidate) {
             var voter = before.started.self();
-            if (bounds.requests() != Bounds.Requests.A_LOST_DISK
+            if (bounds.requests() != Bounds.Requests.LOST_DISK
                     || !(disk.ballot().unproven() || candidate.equals(voter))) {
                 items.add(new HistoryItem.Voted(voter, term, candidate));
             }

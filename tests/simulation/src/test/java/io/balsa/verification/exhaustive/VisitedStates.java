@@ -15,20 +15,20 @@ final class VisitedStates {
     private long size;
 
     /// How much of the bounds the path to a state has used.
-    record Used(int crashes, int requests, boolean isReadAsked) {
+    record Used(int crashes, int requests, boolean isReadRequested) {
         static final Used NOTHING = new Used(0, 0, false);
 
         Used and(Step step, boolean isCrash) {
-            var isForARead = step.equals(RequestSteps.FOR_A_READ);
+            var isRead = step.equals(RequestSteps.READ_REQUEST);
             return new Used(
                     crashes + (isCrash ? 1 : 0),
-                    requests + (step instanceof Step.IsAsked && !isForARead ? 1 : 0),
-                    isReadAsked || isForARead);
+                    requests + (step instanceof Step.ReceivesRequest && !isRead ? 1 : 0),
+                    isReadRequested || isRead);
         }
     }
 
     /// The members of a state, as the numbers of their states, in order.
-    private record Key(List<Integer> members, int requests, boolean isReadAsked) {}
+    private record Key(List<Integer> members, int requests, boolean isReadRequested) {}
 
     /// @param items the messages and facts, one bit for each
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them as a whole.
@@ -69,7 +69,7 @@ final class VisitedStates {
                 new Key(
                         Arrays.stream(codes[least]).boxed().toList(),
                         used.requests,
-                        used.isReadAsked);
+                        used.isReadRequested);
         var known = visited.computeIfAbsent(key, _ -> new ArrayList<>(1));
         for (var renaming = least; renaming < codes.length; renaming++) {
             if (Arrays.equals(codes[renaming], codes[least])) {

@@ -22,7 +22,7 @@ final class MutantKillerProcess implements AutoCloseable {
 
     private static final int STARTING_WORK_SECONDS_MAX = 60;
 
-    static final String NO_END = "no end of ";
+    static final String TIMED_OUT = "no end of ";
     static final String NO_PROCESS = "end of the process in ";
 
     private static final String END = "";
@@ -85,7 +85,7 @@ final class MutantKillerProcess implements AutoCloseable {
             tried = parts[2];
             before = workOf(running.process);
         }
-        return NO_END + tried;
+        return TIMED_OUT + tried;
     }
 
     private static Duration workOf(Process process) {

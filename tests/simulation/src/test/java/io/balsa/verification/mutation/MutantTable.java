@@ -34,7 +34,7 @@ final class MutantTable {
             if (killer.startsWith("ExhaustiveTest")) {
                 return "exhaustive";
             }
-            if (killer.startsWith(MutantKillerProcess.NO_END)
+            if (killer.startsWith(MutantKillerProcess.TIMED_OUT)
                     || killer.startsWith(MutantKillerProcess.NO_PROCESS)) {
                 return "no end";
             }

@@ -32,7 +32,7 @@ class MutantsTest {
     /// this test still works.
     private static final List<String> FEW =
             List.of(
-                    "Ballot.isFreeFor: votedFor == null → votedFor != null",
+                    "Ballot.canVoteFor: votedFor == null → votedFor != null",
                     "Election.onRequestVote: granted → !(granted)",
                     "LeaderState.heartbeatNow: true → false",
                     "Membership.isQuorum: 2 → 3",
@@ -42,8 +42,8 @@ class MutantsTest {
     @Test
     @Tag("mutants")
     void killsEach() throws Exception {
-        var isGoingOn = System.getProperty("mutants.resume") != null && Files.exists(TABLE);
-        var table = isGoingOn ? MutantTable.found(TABLE) : MutantTable.fresh(TABLE);
+        var isResuming = System.getProperty("mutants.resume") != null && Files.exists(TABLE);
+        var table = isResuming ? MutantTable.found(TABLE) : MutantTable.fresh(TABLE);
 
         killAll(chosen(table), table, true);
 

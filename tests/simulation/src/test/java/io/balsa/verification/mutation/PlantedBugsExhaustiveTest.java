@@ -28,14 +28,14 @@ class PlantedBugsExhaustiveTest {
                                 "a vote leaves before it is durable",
                                 "Outbox",
                                 new Change("if (!ballotIsDurable) {", "if (false) {")),
-                        Requests.NOTHING_ELSE,
+                        Requests.PROPOSALS_ONLY,
                         "PromisesAreDurable"),
                 new Case(
                         PlantedBug.inCore(
                                 "a member votes twice in a term",
                                 "Election",
                                 new Change("state.vote(state.term(), candidate);", "")),
-                        Requests.NOTHING_ELSE,
+                        Requests.PROPOSALS_ONLY,
                         "PromisesAreDurable"));
     }
 
@@ -46,7 +46,7 @@ class PlantedBugsExhaustiveTest {
                                 "half of the votes are a majority",
                                 "Membership",
                                 new Change("count > set.size() / 2", "count >= set.size() / 2")),
-                        Requests.NOTHING_ELSE,
+                        Requests.PROPOSALS_ONLY,
                         "LogMatching"),
                 new Case(
                         PlantedBug.inCore(
@@ -55,7 +55,7 @@ class PlantedBugsExhaustiveTest {
                                 new Change(
                                         "return lastEntry.compareTo(state.log().lastEntry()) >= 0",
                                         "return true")),
-                        Requests.NOTHING_ELSE,
+                        Requests.PROPOSALS_ONLY,
                         "LeaderCompleteness"),
                 new Case(
                         PlantedBug.inCore(
@@ -64,7 +64,7 @@ class PlantedBugsExhaustiveTest {
                                 new Change(
                                         "reached[(reached.length - 1) / 2]",
                                         "reached[(reached.length + 1) / 2]")),
-                        Requests.NOTHING_ELSE,
+                        Requests.PROPOSALS_ONLY,
                         "CommittedStays"));
     }
 
@@ -78,14 +78,14 @@ class PlantedBugsExhaustiveTest {
                                         "!waiting.isEmpty() && waiting.getFirst().stamp() <="
                                                 + " confirmedStamp",
                                         "!waiting.isEmpty()")),
-                        Requests.A_READ,
+                        Requests.READ_ON_LEADER,
                         "ReadsSeeWhatWasCommitted"),
                 new Case(
                         PlantedBug.inCore(
                                 "a new leader reads before it has committed",
                                 "LeaderReads",
                                 new Change("if (leaderState.hasCommittedInTerm()) {", "{")),
-                        Requests.A_READ_OF_ANYBODY,
+                        Requests.READ_ON_ANY_MEMBER,
                         "ReadsSeeWhatWasCommitted"));
     }
 
@@ -96,7 +96,7 @@ class PlantedBugsExhaustiveTest {
                                 "voters change without a joint membership",
                                 "Reconfiguration",
                                 new Change(": current.jointWith(target)", ": target")),
-                        Requests.REMOVE_A_VOTER,
+                        Requests.REMOVE_VOTER,
                         "NothingMissed"));
     }
 

@@ -148,13 +148,13 @@ class PlantedBugsTest {
                         "leadership is handed to a member that lacks entries",
                         "LeadershipTransfer",
                         new Change(
-                                "state.now() >= tellAt && matched(to) == state.log().lastIndex()",
-                                "state.now() >= tellAt"))
+                                "state.now() >= timeoutNowAt && matched(to) == state.log().lastIndex()",
+                                "state.now() >= timeoutNowAt"))
                 .foundBy(5),
         PlantedBug.inCore(
                         "a lease outlives a handover",
                         "LeaderReads",
-                        new Change("&& !leaderState.mayHaveHandedOver()", ""))
+                        new Change("&& !leaderState.mayHaveTransferred()", ""))
                 .foundBy(196),
         PlantedBug.inCore(
                         "a blank member is trusted at once",

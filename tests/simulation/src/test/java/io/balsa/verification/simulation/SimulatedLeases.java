@@ -34,7 +34,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
     private static final long MILLISECOND = 1_000_000;
 
     /// How often a member looks for leases whose time is over.
-    private static final long LOOK_NANOS = 50 * MILLISECOND;
+    private static final long POLL_NANOS = 50 * MILLISECOND;
 
     private static final int HOLDERS = 3;
     private static final int BATCH_MAX = 2;
@@ -74,7 +74,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
     private void look(Member<KvResult> member, LeaseClock clock) {
         world.time()
                 .after(
-                        LOOK_NANOS,
+                        POLL_NANOS,
                         () ->
                                 member.process()
                                         .reach(() -> {
@@ -197,7 +197,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                     });
         }
 
-        private void reach(ByteBuffer command, Consumer<KvResult> onAnswer) {
+        private void reach(ByteBuffer command, Consumer<KvResult> onResponse) {
             var alive = members.stream().filter(member -> member.process().isAlive()).toList();
             if (alive.isEmpty()) {
                 return;
@@ -210,7 +210,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                                         .propose(command)
                                         .whenComplete((applied, failure) -> {
                                             if (failure == null && member.process().isAlive()) {
-                                                onAnswer.accept(applied.result());
+                                                onResponse.accept(applied.result());
                                             }
                                         });
                     });

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Bit rot and lost and misdirected writes at random places, while everything else goes wrong, too.
-class DamageSimulationTest {
+class CorruptionSimulationTest {
     private static final SystemUnderTest<?> BALSA =
             SystemUnderTest.of(KvRegisters::new).withFileCorruption();
     private static final Path TRACES = Path.of("target", "damage-simulation");
