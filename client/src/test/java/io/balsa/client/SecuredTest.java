@@ -107,11 +107,13 @@ class SecuredTest {
         return server;
     }
 
-    private BalsaClient client(Server server, TlsFiles.@Nullable Own own) throws Exception {
+    private BalsaClient client(Server server, TlsFiles.@Nullable CertificateAndKey own)
+            throws Exception {
         return group.client(options(server, own));
     }
 
-    private ClientOptions options(Server server, TlsFiles.@Nullable Own own) throws Exception {
+    private ClientOptions options(Server server, TlsFiles.@Nullable CertificateAndKey own)
+            throws Exception {
         var files = new TlsFiles(own, folder.resolve("ca.pem"));
         var credentials = group.keep(Credentials.open("a client", files));
         return ClientOptions.of(server.clientAddress().toString())

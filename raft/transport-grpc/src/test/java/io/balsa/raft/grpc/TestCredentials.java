@@ -46,7 +46,7 @@ final class TestCredentials implements AutoCloseable {
         }
     }
 
-    private TlsFiles.@Nullable Own own(String name, @Nullable TestAuthority signer)
+    private TlsFiles.@Nullable CertificateAndKey own(String name, @Nullable TestAuthority signer)
             throws IOException {
         if (signer == null) {
             return null;

@@ -169,6 +169,6 @@ public final class OperatorLog {
                         + "not take part until an operator readmits it",
                 revert.member(),
                 revert.acknowledged(),
-                revert.bootstrap());
+                revert.found());
     }
 }
