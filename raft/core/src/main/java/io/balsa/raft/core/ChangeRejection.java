@@ -35,9 +35,9 @@ public sealed interface ChangeRejection {
     /// There would be no voter.
     record EmptyMembership() implements ChangeRejection {}
 
-    /// Of the `voters` that there would be, only `answering` answer. Without a majority, neither
+    /// Of the `voters` that there would be, only `responsive` answer. Without a majority, neither
     /// this change nor anything later could be committed.
-    record NoMajorityLeft(int answering, int voters) implements ChangeRejection {}
+    record NoMajorityLeft(int responsive, int voters) implements ChangeRejection {}
 
     /// The group has no such member, or the member does not have the role that the change requires.
     record UnknownMember(MemberId member) implements MemberRelated {}

@@ -131,17 +131,17 @@ final class Election {
 
     /// Only a candidate enters the later term in an answer. A learner that did would carry the term
     /// to the leader and depose it.
-    void onPreVote(MemberId voter, Message.PreVote answer) {
+    void onPreVote(MemberId voter, Message.PreVote response) {
         if (!(state.roleState() instanceof CandidateState candidateState)) {
             return;
         }
-        if (!answer.granted() && answer.term() > state.term()) {
-            observeTerm(answer.term());
+        if (!response.granted() && response.term() > state.term()) {
+            observeTerm(response.term());
         } else if (candidateState.isPreVote()) {
-            if (answer.granted() && answer.term() == state.term() + 1) {
-                support(candidateState, voter, answer.unproven());
-            } else if (!answer.granted()) {
-                considerLongerLog(candidateState, answer.lastEntry());
+            if (response.granted() && response.term() == state.term() + 1) {
+                support(candidateState, voter, response.unproven());
+            } else if (!response.granted()) {
+                considerLongerLog(candidateState, response.lastEntry());
             }
         }
     }
@@ -192,14 +192,14 @@ final class Election {
                                 unprovenId));
     }
 
-    void onVote(MemberId voter, Message.Vote answer) {
+    void onVote(MemberId voter, Message.Vote response) {
         if (state.roleState() instanceof CandidateState candidateState
                 && !candidateState.isPreVote()
-                && answer.unprovenId() == state.unprovenId()) {
-            if (answer.granted()) {
-                support(candidateState, voter, answer.unproven());
+                && response.unprovenId() == state.unprovenId()) {
+            if (response.granted()) {
+                support(candidateState, voter, response.unproven());
             } else {
-                considerLongerLog(candidateState, answer.lastEntry());
+                considerLongerLog(candidateState, response.lastEntry());
             }
         }
     }

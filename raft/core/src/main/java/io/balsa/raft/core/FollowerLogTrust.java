@@ -34,11 +34,11 @@ final class FollowerLogTrust {
 
     /// The follower has lost entries that it had acknowledged. It is isolated, unless an operator
     /// has accepted that, or the follower knows it: then it votes for nobody who lacks what it had.
-    void onReverted(MemberId member, Progress follower, Message.Conflict answer) {
-        if (answer.repairing() || state.allowedReverts().remove(member)) {
+    void onReverted(MemberId member, Progress follower, Message.Conflict response) {
+        if (response.repairing() || state.allowedReverts().remove(member)) {
             follower.readmit(state.log().lastIndex() + 1);
         } else {
-            isolate(member, follower, answer.hint());
+            isolate(member, follower, response.hint());
         }
     }
 
@@ -131,33 +131,33 @@ final class FollowerLogTrust {
         /// @param sentStamp the stamp of the last message to it
         /// @param needed everything that is committed, this leader's first entry, and everything
         ///   that the follower has acknowledged to this leader
-        boolean onResponse(Message.Acknowledgement answer, long sentStamp, long needed) {
-            if (answer.unprovenId() == id) {
-                held = Math.max(held, answer.matched());
+        boolean onResponse(Message.Acknowledgement response, long sentStamp, long needed) {
+            if (response.unprovenId() == id) {
+                held = Math.max(held, response.matched());
                 return true;
             }
-            if (isFromEarlierIncarnation(answer)) {
+            if (isFromEarlierIncarnation(response)) {
                 return false;
             }
-            isProven = answer.unprovenId() == Message.NO_UNPROVEN_ID;
+            isProven = response.unprovenId() == Message.NO_UNPROVEN_ID;
             if (!isProven) {
-                begin(answer, sentStamp, needed);
+                begin(response, sentStamp, needed);
             }
             return true;
         }
 
         /// An answer to a snapshot has no stamp. It only confirms committed entries, which the
         /// follower has once it is proven.
-        private boolean isFromEarlierIncarnation(Message.Acknowledgement answer) {
-            var isSnapshotResponse = answer.stamp() == Message.NO_STAMP;
+        private boolean isFromEarlierIncarnation(Message.Acknowledgement response) {
+            var isSnapshotResponse = response.stamp() == Message.NO_STAMP;
             return id != Message.NO_UNPROVEN_ID
-                    && answer.stamp() <= sinceStamp
+                    && response.stamp() <= sinceStamp
                     && !(isProven && isSnapshotResponse);
         }
 
-        private void begin(Message.Acknowledgement answer, long sentStamp, long needed) {
-            id = answer.unprovenId();
-            held = answer.matched();
+        private void begin(Message.Acknowledgement response, long sentStamp, long needed) {
+            id = response.unprovenId();
+            held = response.matched();
             sinceStamp = sentStamp;
             this.needed = needed;
             isRoundWanted = true;

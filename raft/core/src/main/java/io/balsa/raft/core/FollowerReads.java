@@ -96,13 +96,13 @@ final class FollowerReads {
         }
 
         void rejectAll() {
-            collected.forEach(this::refuse);
-            inFlight.values().forEach(reads -> reads.forEach(this::refuse));
+            collected.forEach(this::reject);
+            inFlight.values().forEach(reads -> reads.forEach(this::reject));
             collected.clear();
             inFlight.clear();
         }
 
-        private void refuse(long read) {
+        private void reject(long read) {
             state.outbox().emit(new Effect.RejectRead(read, new Rejection.NotLeader(null)));
         }
     }

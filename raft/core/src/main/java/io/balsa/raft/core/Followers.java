@@ -101,12 +101,12 @@ final class Followers {
     }
 
     /// The progress of `member`, which has acknowledged entries; null if this must be ignored.
-    @Nullable Progress onResponse(MemberId member, Message.Acknowledgement answer) {
+    @Nullable Progress onResponse(MemberId member, Message.Acknowledgement response) {
         var follower = progress.get(member);
         return follower != null
-                        && answer.matched() <= state.log().lastIndex()
+                        && response.matched() <= state.log().lastIndex()
                         && follower.onResponse(
-                                answer, Math.max(firstIndexOfTerm, state.commit()), state.now())
+                                response, Math.max(firstIndexOfTerm, state.commit()), state.now())
                 ? follower
                 : null;
     }

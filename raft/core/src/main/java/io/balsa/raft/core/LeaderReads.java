@@ -60,7 +60,7 @@ final class LeaderReads {
         } else if (early.size() + waiting.size() < WAITING_MAX) {
             early.add(request);
         } else if (requester == null) { // A follower asks again.
-            refuse(read, new Rejection.TooManyReads(WAITING_MAX));
+            reject(read, new Rejection.TooManyReads(WAITING_MAX));
         }
     }
 
@@ -123,17 +123,17 @@ final class LeaderReads {
 
     /// This member stops leading, so it refuses all reads.
     void rejectAll() {
-        early.forEach(this::refuse);
-        waiting.forEach(read -> refuse(read.request()));
+        early.forEach(this::reject);
+        waiting.forEach(read -> reject(read.request()));
     }
 
-    private void refuse(ReadRequest request) {
+    private void reject(ReadRequest request) {
         if (request.requester() == null) {
-            refuse(request.read(), new Rejection.NotLeader(null));
+            reject(request.read(), new Rejection.NotLeader(null));
         }
     }
 
-    private void refuse(long read, Rejection reason) {
+    private void reject(long read, Rejection reason) {
         state.outbox().emit(new Effect.RejectRead(read, reason));
     }
 }

@@ -46,33 +46,33 @@ final class LeaderState implements RoleState {
 
     void onMessage(MemberId from, Message message) {
         switch (message) {
-            case Message.Appended answer -> onAppended(from, answer);
-            case Message.Conflict answer -> onConflict(from, answer);
-            case Message.HeartbeatResponse answer -> onHeartbeatResponse(from, answer);
+            case Message.Appended response -> onAppended(from, response);
+            case Message.Conflict response -> onConflict(from, response);
+            case Message.HeartbeatResponse response -> onHeartbeatResponse(from, response);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
             case Message.RequestReadIndex request -> reads.onRequest(from, request);
             default -> {} // Meant for a candidate or a follower: late, and of no use now.
         }
     }
 
-    private void onAppended(MemberId from, Message.Appended answer) {
-        var follower = followers.onResponse(from, answer);
+    private void onAppended(MemberId from, Message.Appended response) {
+        var follower = followers.onResponse(from, response);
         if (follower != null) {
-            follower.onMatched(answer.matched(), state.now());
+            follower.onMatched(response.matched(), state.now());
             isHeartbeatWanted |= follower.unproven().takeRound();
             advanceCommit();
         }
     }
 
-    private void onConflict(MemberId from, Message.Conflict answer) {
-        var follower = followers.ofCurrent(from, answer.stamp());
+    private void onConflict(MemberId from, Message.Conflict response) {
+        var follower = followers.ofCurrent(from, response.stamp());
         if (follower == null) {
             return;
         }
-        if (follower.deniesAcknowledgedEntry(answer.rejected(), answer.stamp())) {
-            logTrust.onReverted(from, follower, answer);
+        if (follower.deniesAcknowledgedEntry(response.rejected(), response.stamp())) {
+            logTrust.onReverted(from, follower, response);
         } else {
-            follower.onConflict(answer.rejected(), lastAgreeing(answer.hint()));
+            follower.onConflict(response.rejected(), lastAgreeing(response.hint()));
         }
     }
 
@@ -84,17 +84,17 @@ final class LeaderState implements RoleState {
                 : state.log().lastAgreeing(hint.index(), hint.term()).index();
     }
 
-    private void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse answer) {
-        var follower = followers.onResponse(from, answer);
+    private void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse response) {
+        var follower = followers.onResponse(from, response);
         if (follower != null) {
-            follower.onDisk(answer.disk());
-            if (answer.matched() > follower.matched()) {
-                follower.onMatched(answer.matched(), state.now());
+            follower.onDisk(response.disk());
+            if (response.matched() > follower.matched()) {
+                follower.onMatched(response.matched(), state.now());
                 advanceCommit();
             }
             if (follower.isStuck(state.now(), state.timing().electionMinNanos() / 2)) {
                 follower.onStuck();
-            } else if (follower.hasForgotten(answer.matched())) {
+            } else if (follower.hasForgotten(response.matched())) {
                 follower.probe();
             }
         }

@@ -57,17 +57,17 @@ final class LeadershipTransfer {
     void request(Event.TransferRequested request) {
         var next = request.to() == null ? mostUpToDate() : request.to();
         if (to != null) {
-            refuse(request.transfer(), new ChangeRejection.Transferring(to));
+            reject(request.transfer(), new ChangeRejection.Transferring(to));
         } else if (next == null) {
-            refuse(request.transfer(), new ChangeRejection.EmptyMembership());
+            reject(request.transfer(), new ChangeRejection.EmptyMembership());
         } else if (next.equals(state.self())) {
             state.outbox().emit(new Effect.TransferDone(request.transfer()));
         } else if (!state.membership().isVoter(next)) {
-            refuse(request.transfer(), new ChangeRejection.NotAVoter(next));
+            reject(request.transfer(), new ChangeRejection.NotAVoter(next));
         } else if (awaitsSnapshot(next)) {
-            refuse(request.transfer(), new ChangeRejection.TooFarBehind(next));
+            reject(request.transfer(), new ChangeRejection.TooFarBehind(next));
         } else if (lacksWritableQuorum()) {
-            refuse(request.transfer(), new ChangeRejection.NoQuorumToElect());
+            reject(request.transfer(), new ChangeRejection.NoQuorumToElect());
         } else {
             transfer = request.transfer();
             begin(next);
@@ -171,7 +171,7 @@ final class LeadershipTransfer {
 
     private void giveUp(ChangeRejection reason) {
         if (transfer != null) {
-            refuse(transfer, reason);
+            reject(transfer, reason);
         }
         transfer = null;
         to = null;
@@ -212,11 +212,11 @@ final class LeadershipTransfer {
         if (state.term() > term) {
             state.outbox().emit(new Effect.TransferDone(transfer));
         } else {
-            refuse(transfer, new ChangeRejection.LeadershipLost());
+            reject(transfer, new ChangeRejection.LeadershipLost());
         }
     }
 
-    private void refuse(long transfer, ChangeRejection reason) {
+    private void reject(long transfer, ChangeRejection reason) {
         state.outbox().emit(new Effect.RejectTransfer(transfer, reason));
     }
 }

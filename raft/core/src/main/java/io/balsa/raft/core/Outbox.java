@@ -60,7 +60,8 @@ final class Outbox {
     void forgetAcknowledgements() {
         appended.clear();
         sends.removeIf(send ->
-                send.message() instanceof Message.Acknowledgement answer && answer.matched() > 0);
+                send.message() instanceof Message.Acknowledgement response
+                        && response.matched() > 0);
     }
 
     /// All effects, in the order in which to carry them out.

@@ -74,11 +74,12 @@ final class Progress {
     /// The follower has answered. Returns false if the answer must be ignored.
     ///
     /// @param needed an unproven follower must have the log up to here, and what it acknowledged
-    boolean onResponse(Message.Acknowledgement answer, long needed, long now) {
+    boolean onResponse(Message.Acknowledgement response, long needed, long now) {
         var lost = Math.max(needed, matched);
-        var isAccepted = accepts(answer.stamp()) && unproven.onResponse(answer, sentStamp, lost);
-        if (isAccepted && answer.stamp() > acknowledgedStamp) {
-            acknowledgedStamp = answer.stamp();
+        var isAccepted =
+                accepts(response.stamp()) && unproven.onResponse(response, sentStamp, lost);
+        if (isAccepted && response.stamp() > acknowledgedStamp) {
+            acknowledgedStamp = response.stamp();
             heardAt = now;
         }
         return isAccepted;

@@ -92,7 +92,7 @@ public final class Raft {
         }
         switch (message) {
             case Message.RequestPreVote request -> election.onRequestPreVote(from, request);
-            case Message.PreVote answer -> election.onPreVote(from, answer);
+            case Message.PreVote response -> election.onPreVote(from, response);
             case Message.RequestVote request -> election.onRequestVote(from, request);
             case Message.AppendEntries entries ->
                     followerReplication.onAppendEntries(from, entries);
@@ -168,8 +168,8 @@ public final class Raft {
             case FollowerState followerState when followerState.reads() != null ->
                     followerState.reads().add(request.read(), request.lease());
             case FollowerState _, CandidateState _ -> {
-                var refused = new Effect.RejectRead(request.read(), new Rejection.NotLeader(null));
-                state.outbox().emit(refused);
+                var rejected = new Effect.RejectRead(request.read(), new Rejection.NotLeader(null));
+                state.outbox().emit(rejected);
             }
         }
     }
@@ -189,7 +189,7 @@ public final class Raft {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.changes().request(request);
         } else {
-            refuse(request.change(), new ChangeRejection.NotLeader(state.leader()));
+            reject(request.change(), new ChangeRejection.NotLeader(state.leader()));
         }
     }
 
@@ -224,11 +224,11 @@ public final class Raft {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.logTrust().onRevertAllowed(event);
         } else {
-            refuse(event.change(), new ChangeRejection.NotLeader(state.leader()));
+            reject(event.change(), new ChangeRejection.NotLeader(state.leader()));
         }
     }
 
-    private void refuse(long change, ChangeRejection reason) {
+    private void reject(long change, ChangeRejection reason) {
         state.outbox().emit(new Effect.RejectChange(change, reason));
     }
 

@@ -41,11 +41,11 @@ final class Reconfiguration {
         var removedLearner = awaitedLearnerRemovedBy(request.what());
         var reason = rejection(request, current, removedLearner);
         if (reason != null) {
-            refuse(request.change(), reason);
+            reject(request.change(), reason);
             return;
         }
         switch (outcome(request.what(), current.membership())) {
-            case MembershipChange.Impossible(var why) -> refuse(request.change(), why);
+            case MembershipChange.Impossible(var why) -> reject(request.change(), why);
             case MembershipChange.Target(var target) when target.equals(current.membership()) ->
                     confirm(request.change(), current);
             case MembershipChange.Target(var target) -> {
@@ -72,23 +72,23 @@ final class Reconfiguration {
     /// all members yet.
     private @Nullable ChangeRejection missing(Membership target) {
         var lagging = catchUp.lagging(target);
-        var answering = target.voters();
-        answering.removeIf(voter ->
+        var responsive = target.voters();
+        responsive.removeIf(voter ->
                 !voter.equals(state.self()) && !leaderState.followers().isRecentlyActive(voter));
-        if (lagging.isEmpty() && target.isQuorum(answering)) {
+        if (lagging.isEmpty() && target.isQuorum(responsive)) {
             return null;
         }
         if (state.now() - leadsSince < state.timing().electionMinNanos()) {
             return new ChangeRejection.NotReady();
         }
         return lagging.isEmpty()
-                ? new ChangeRejection.NoMajorityLeft(answering.size(), target.voters().size())
+                ? new ChangeRejection.NoMajorityLeft(responsive.size(), target.voters().size())
                 : new ChangeRejection.NotCaughtUp(lagging.getFirst());
     }
 
     private void confirm(long change, MembershipEntry current) {
         if (noOpChanges.size() >= NO_OP_CHANGES_MAX) {
-            refuse(change, new ChangeRejection.TooManyNoOpChanges(NO_OP_CHANGES_MAX));
+            reject(change, new ChangeRejection.TooManyNoOpChanges(NO_OP_CHANGES_MAX));
             return;
         }
         noOpChanges.add(new NoOpChange(change, current, leaderState.nextStamp()));
@@ -232,7 +232,7 @@ final class Reconfiguration {
     private void giveUp(ChangeRejection reason) {
         catchUp.end();
         if (change != null) {
-            refuse(change, reason);
+            reject(change, reason);
             change = null;
         }
     }
@@ -252,16 +252,16 @@ final class Reconfiguration {
         state.outbox().emit(new Effect.ChangeDone(change, reached.id(), reached.membership()));
     }
 
-    private void refuse(long change, ChangeRejection reason) {
+    private void reject(long change, ChangeRejection reason) {
         state.outbox().emit(new Effect.RejectChange(change, reason));
     }
 
     /// This member stops leading. The next leader continues with the change.
     void leave() {
         noOpChanges.forEach(
-                pending -> refuse(pending.change(), new ChangeRejection.LeadershipLost()));
+                pending -> reject(pending.change(), new ChangeRejection.LeadershipLost()));
         if (change != null) {
-            refuse(change, new ChangeRejection.LeadershipLost());
+            reject(change, new ChangeRejection.LeadershipLost());
         }
     }
 }

@@ -29,7 +29,7 @@ class BackPressureTest {
         propose(3, 1, 10);
 
         assertThat(accepted()).containsExactly(1L, 3L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
@@ -45,12 +45,12 @@ class BackPressureTest {
     void hasRoomAgainOnceAQuorumHoldsTheEntries() {
         propose(1, 1, BYTES_MAX);
 
-        ExampleGroups.answer(leader, TWO, 3);
+        ExampleGroups.response(leader, TWO, 3);
         propose(2, 1, BYTES_MAX);
         propose(3, 1, 1);
 
         assertThat(accepted()).containsExactly(1L, 2L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(new Reject(3, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
@@ -59,15 +59,15 @@ class BackPressureTest {
     void countsAProposalUntilItsOwnDiskHoldsIt() {
         leader.holdDisk();
         propose(1, 1, BYTES_MAX);
-        ExampleGroups.answer(leader, TWO, 3);
-        ExampleGroups.answer(leader, LoneMember.THREE, 3);
+        ExampleGroups.response(leader, TWO, 3);
+        ExampleGroups.response(leader, LoneMember.THREE, 3);
 
         propose(2, 1, 1);
         leader.finishWrites();
         propose(3, 1, 1);
 
         assertThat(accepted()).containsExactly(1L, 3L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
@@ -75,13 +75,13 @@ class BackPressureTest {
     void countsAProposalUntilAQuorumHoldsAllOfIt() {
         propose(1, 2, BYTES_MAX);
 
-        ExampleGroups.answer(leader, TWO, 3);
+        ExampleGroups.response(leader, TWO, 3);
         propose(2, 1, 1);
-        ExampleGroups.answer(leader, TWO, 4);
+        ExampleGroups.response(leader, TWO, 4);
         propose(3, 1, 1);
 
         assertThat(accepted()).containsExactly(1L, 3L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
@@ -90,11 +90,11 @@ class BackPressureTest {
     void takesInAProposalThatIsLargerThanTheLimitWhenNothingElseWaits() {
         propose(1, 1, 2 * BYTES_MAX);
         propose(2, 1, 1);
-        ExampleGroups.answer(leader, TWO, 3);
+        ExampleGroups.response(leader, TWO, 3);
         propose(3, 1, 2 * BYTES_MAX);
 
         assertThat(accepted()).containsExactly(1L, 3L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(new Reject(2, new TooManyUncommittedBytes(BYTES_MAX)));
     }
 
@@ -103,12 +103,12 @@ class BackPressureTest {
         propose(1, (int) ENTRIES_MAX - 1, 0);
         propose(2, 2, 0);
         propose(3, 1, 0);
-        ExampleGroups.answer(leader, TWO, 3);
+        ExampleGroups.response(leader, TWO, 3);
         propose(4, 2, 0);
         propose(5, 1, 0);
 
         assertThat(accepted()).containsExactly(1L, 3L, 5L);
-        assertThat(refused())
+        assertThat(rejected())
                 .containsExactly(
                         new Reject(2, new TooManyUncommitted(ENTRIES_MAX)),
                         new Reject(4, new TooManyUncommitted(ENTRIES_MAX)));
@@ -138,7 +138,7 @@ class BackPressureTest {
         leader.hear(TWO, new Message.RequestReadIndex(2, 7, false, false));
 
         assertThat(leader.done(Effect.RejectRead.class)).isEmpty();
-        ExampleGroups.answer(leader, TWO, 2);
+        ExampleGroups.response(leader, TWO, 2);
         assertThat(leader.done(Effect.ReadAt.class)).hasSize(READS_MAX);
         assertThat(leader.sentTo(TWO)).noneMatch(Message.ReadIndex.class::isInstance);
     }
@@ -171,7 +171,7 @@ class BackPressureTest {
         return leader.done(Accept.class).stream().map(Accept::proposal).toList();
     }
 
-    private Iterable<Reject> refused() {
+    private Iterable<Reject> rejected() {
         return leader.done(Reject.class);
     }
 }

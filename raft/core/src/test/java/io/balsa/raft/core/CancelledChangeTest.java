@@ -2,11 +2,11 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.ExampleGroups.FIVE;
 import static io.balsa.raft.core.ExampleGroups.FOUR;
-import static io.balsa.raft.core.ExampleGroups.answer;
 import static io.balsa.raft.core.ExampleGroups.at;
 import static io.balsa.raft.core.ExampleGroups.change;
 import static io.balsa.raft.core.ExampleGroups.ids;
 import static io.balsa.raft.core.ExampleGroups.leaderThatWaitsForFour;
+import static io.balsa.raft.core.ExampleGroups.response;
 import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,13 +32,13 @@ class CancelledChangeTest {
         leader.step(new Event.MembershipChangeRequested(9, what, expected));
     }
 
-    private static Effect.RejectChange refused(long change, ChangeRejection reason) {
+    private static Effect.RejectChange rejected(long change, ChangeRejection reason) {
         return new Effect.RejectChange(change, reason);
     }
 
     private static void assertThatTheChangeGoesOn(LoneMember leader) {
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         assertThat(leader.raft().membership().voterSets().getLast()).contains(FOUR);
     }
 
@@ -49,7 +49,7 @@ class CancelledChangeTest {
         remove(leader, ids(FOUR), LEARNED);
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(8, new ChangeRejection.CancelledByRemoval(FOUR)));
+                .containsExactly(rejected(8, new ChangeRejection.CancelledByRemoval(FOUR)));
         assertThat(leader.raft().membership().retired()).containsExactly(FOUR);
         leader.hear(TWO, new Message.Appended(2, 4, leader.now() + 100));
         assertThat(leader.done(Effect.ChangeDone.class))
@@ -71,7 +71,7 @@ class CancelledChangeTest {
                         9, new MembershipChange.Immediate(removal), LEARNED));
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(8, new ChangeRejection.CancelledByRemoval(FOUR)));
+                .containsExactly(rejected(8, new ChangeRejection.CancelledByRemoval(FOUR)));
         assertThat(leader.raft().membership().retired()).containsExactly(FOUR);
     }
 
@@ -85,7 +85,7 @@ class CancelledChangeTest {
         remove(leader, ids(FIVE), null);
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(9, new ChangeRejection.InProgress(new EntryId(2, 4))));
+                .containsExactly(rejected(9, new ChangeRejection.InProgress(new EntryId(2, 4))));
     }
 
     @Test
@@ -95,7 +95,7 @@ class CancelledChangeTest {
         remove(leader, ids(FOUR), new EntryId(1, 1));
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(9, new ChangeRejection.MembershipMismatch(LEARNED)));
+                .containsExactly(rejected(9, new ChangeRejection.MembershipMismatch(LEARNED)));
         assertThatTheChangeGoesOn(leader);
     }
 
@@ -106,7 +106,7 @@ class CancelledChangeTest {
         remove(leader, ids(FOUR, FIVE), null);
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(9, new ChangeRejection.UnknownMember(FIVE)));
+                .containsExactly(rejected(9, new ChangeRejection.UnknownMember(FIVE)));
         assertThatTheChangeGoesOn(leader);
     }
 
@@ -118,7 +118,7 @@ class CancelledChangeTest {
         remove(leader, ids(FOUR), null);
 
         assertThat(leader.done(Effect.RejectChange.class))
-                .containsExactly(refused(9, new ChangeRejection.Transferring(TWO)));
+                .containsExactly(rejected(9, new ChangeRejection.Transferring(TWO)));
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
     }
 }

@@ -124,8 +124,8 @@ class IsolatedMemberTest {
         member.hear(THREE, new Heartbeat(3, 0, 7));
         member.hear(THREE, new AppendEntries(3, slice(new EntryId(1, 1), 3), 0, 8));
 
-        var answer = new Isolated(3, new EntryId(1, 1));
-        assertThat(member.sentTo(THREE)).containsExactly(answer, answer);
+        var response = new Isolated(3, new EntryId(1, 1));
+        assertThat(member.sentTo(THREE)).containsExactly(response, response);
         assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(1, 1));
     }
 
@@ -171,10 +171,10 @@ class IsolatedMemberTest {
 
         member.hear(TWO, new Readmit(2));
         member.hear(TWO, new Heartbeat(2, 0, 6));
-        var answer = member.sent(TWO, HeartbeatResponse.class);
-        assertThat(answer.unprovenId()).isNotEqualTo(Message.NO_UNPROVEN_ID);
+        var response = member.sent(TWO, HeartbeatResponse.class);
+        assertThat(response.unprovenId()).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
-        member.hear(TWO, new Proven(2, answer.unprovenId()));
+        member.hear(TWO, new Proven(2, response.unprovenId()));
         member.hear(TWO, new Heartbeat(2, 0, 7));
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));

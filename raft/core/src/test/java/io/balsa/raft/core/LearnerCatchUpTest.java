@@ -2,7 +2,6 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.ExampleGroups.FIVE;
 import static io.balsa.raft.core.ExampleGroups.FOUR;
-import static io.balsa.raft.core.ExampleGroups.answer;
 import static io.balsa.raft.core.ExampleGroups.at;
 import static io.balsa.raft.core.ExampleGroups.change;
 import static io.balsa.raft.core.ExampleGroups.configured;
@@ -12,6 +11,7 @@ import static io.balsa.raft.core.ExampleGroups.leader;
 import static io.balsa.raft.core.ExampleGroups.leaderThatWaitsForFour;
 import static io.balsa.raft.core.ExampleGroups.leaderWith;
 import static io.balsa.raft.core.ExampleGroups.memberWith;
+import static io.balsa.raft.core.ExampleGroups.response;
 import static io.balsa.raft.core.LoneMember.SELF;
 import static io.balsa.raft.core.LoneMember.THREE;
 import static io.balsa.raft.core.LoneMember.TIMING;
@@ -38,7 +38,7 @@ class LearnerCatchUpTest {
         leader.forget();
         assertThat(configured(leader)).isEmpty();
 
-        answer(leader, FOUR, 2);
+        response(leader, FOUR, 2);
 
         assertThat(configured(leader)).hasSize(1);
         assertThat(leader.raft().membership().voterSets())
@@ -54,10 +54,10 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(2, 1_003, leader.now()));
         leader.forget();
 
-        answer(leader, FOUR, 2);
+        response(leader, FOUR, 2);
         assertThat(configured(leader)).isEmpty();
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -68,10 +68,10 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(2, 3, leader.now()));
         leader.forget();
 
-        answer(leader, FOUR, 1);
+        response(leader, FOUR, 1);
         assertThat(configured(leader)).isEmpty();
 
-        answer(leader, FOUR, 2);
+        response(leader, FOUR, 2);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -110,7 +110,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(configured(leader)).isEmpty();
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -126,7 +126,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(configured(leader)).isEmpty();
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         leader.hear(FOUR, new Message.HeartbeatResponse(2, 3, leader.now()));
         assertThat(configured(leader)).hasSize(1);
     }
@@ -148,7 +148,7 @@ class LearnerCatchUpTest {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), false));
         leader.hear(TWO, new Appended(2, 3, leader.now()));
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         leader.pass(TIMING.electionMinNanos());
         leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
         leader.pass(50);
@@ -156,7 +156,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(leader.raft().membership().isJoint()).isFalse();
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         assertThat(leader.raft().membership().isJoint()).isTrue();
     }
 
@@ -203,7 +203,7 @@ class LearnerCatchUpTest {
         var leader = leaderThatWaitsForFour();
         keepSilent(leader);
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         leader.propose(1);
         leader.hear(TWO, new Appended(2, 4, leader.now()));
 
@@ -220,7 +220,7 @@ class LearnerCatchUpTest {
         leader.forget();
 
         leader.step(new Event.TransferRequested(6, THREE));
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
 
         assertThat(configured(leader)).isEmpty();
     }

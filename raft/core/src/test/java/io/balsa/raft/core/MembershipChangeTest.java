@@ -42,7 +42,7 @@ class MembershipChangeTest {
         return ((MembershipChange.Target) outcome).membership();
     }
 
-    private static ChangeRejection refused(MembershipChange change) {
+    private static ChangeRejection rejected(MembershipChange change) {
         var outcome = change.appliedTo(CURRENT);
         assertThat(outcome).isInstanceOf(MembershipChange.Impossible.class);
         return ((MembershipChange.Impossible) outcome).reason();
@@ -79,19 +79,19 @@ class MembershipChangeTest {
 
         @Test
         void areNoVotersYet() {
-            assertThat(refused(new AddLearners(at(2), false)))
+            assertThat(rejected(new AddLearners(at(2), false)))
                     .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(2)));
         }
 
         @Test
         void areKnownAtOneAddressOnly() {
-            assertThat(refused(new AddLearners(elsewhere(4), false)))
+            assertThat(rejected(new AddLearners(elsewhere(4), false)))
                     .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(4)));
         }
 
         @Test
         void neverHaveAnIdThatWasUsedBefore() {
-            assertThat(refused(new AddLearners(at(9), false)))
+            assertThat(rejected(new AddLearners(at(9), false)))
                     .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
 
@@ -109,8 +109,8 @@ class MembershipChangeTest {
 
         @Test
         void areNotRemovedWhenTheyAreVotersOrUnknown() {
-            assertThat(refused(new RemoveLearners(ids(4, 2)))).isEqualTo(unknown(2));
-            assertThat(refused(new RemoveLearners(ids(7)))).isEqualTo(unknown(7));
+            assertThat(rejected(new RemoveLearners(ids(4, 2)))).isEqualTo(unknown(2));
+            assertThat(rejected(new RemoveLearners(ids(7)))).isEqualTo(unknown(7));
         }
     }
 
@@ -130,13 +130,13 @@ class MembershipChangeTest {
 
         @Test
         void areKnownAtOneAddressOnly() {
-            assertThat(refused(new AddVoters(elsewhere(3))))
+            assertThat(rejected(new AddVoters(elsewhere(3))))
                     .isEqualTo(new ChangeRejection.MemberExists(MemberId.of(3)));
         }
 
         @Test
         void neverHaveAnIdThatWasUsedBefore() {
-            assertThat(refused(new AddVoters(at(6, 9))))
+            assertThat(rejected(new AddVoters(at(6, 9))))
                     .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
 
@@ -154,7 +154,7 @@ class MembershipChangeTest {
 
         @Test
         void areNotPromotedFromStrangers() {
-            assertThat(refused(new Promote(ids(4, 6)))).isEqualTo(unknown(6));
+            assertThat(rejected(new Promote(ids(4, 6)))).isEqualTo(unknown(6));
         }
 
         @Test
@@ -179,16 +179,16 @@ class MembershipChangeTest {
 
         @Test
         void areNotRemovedWhenTheyAreLearnersOrUnknown() {
-            assertThat(refused(new RemoveVoters(ids(4), false))).isEqualTo(unknown(4));
-            assertThat(refused(new RemoveVoters(ids(7), true))).isEqualTo(unknown(7));
-            assertThat(refused(new RemoveVoters(ids(9), true))).isEqualTo(unknown(9));
+            assertThat(rejected(new RemoveVoters(ids(4), false))).isEqualTo(unknown(4));
+            assertThat(rejected(new RemoveVoters(ids(7), true))).isEqualTo(unknown(7));
+            assertThat(rejected(new RemoveVoters(ids(9), true))).isEqualTo(unknown(9));
         }
 
         @Test
         void areNeverRemovedAll() {
-            assertThat(refused(new RemoveVoters(ids(1, 2, 3), true)))
+            assertThat(rejected(new RemoveVoters(ids(1, 2, 3), true)))
                     .isEqualTo(new ChangeRejection.EmptyMembership());
-            assertThat(refused(new ReplaceVoters(new TreeMap<>(), false)))
+            assertThat(rejected(new ReplaceVoters(new TreeMap<>(), false)))
                     .isEqualTo(new ChangeRejection.EmptyMembership());
         }
 
@@ -221,7 +221,7 @@ class MembershipChangeTest {
 
         @Test
         void areNotReplacedByFormerMembers() {
-            assertThat(refused(new ReplaceVoters(at(1, 9), false)))
+            assertThat(rejected(new ReplaceVoters(at(1, 9), false)))
                     .isEqualTo(new ChangeRejection.ReusedId(MemberId.of(9)));
         }
     }
@@ -238,7 +238,7 @@ class MembershipChangeTest {
 
         @Test
         void isKnownBeforeItMoves() {
-            assertThat(refused(new SetAddress(MemberId.of(9), "elsewhere"))).isEqualTo(unknown(9));
+            assertThat(rejected(new SetAddress(MemberId.of(9), "elsewhere"))).isEqualTo(unknown(9));
         }
     }
 
@@ -269,13 +269,13 @@ class MembershipChangeTest {
                     new Batch(
                             List.of(new RemoveVoters(ids(1), false), new AddLearners(at(1), true)));
 
-            assertThat(refused(again)).isEqualTo(new ChangeRejection.ReusedId(MemberId.of(1)));
+            assertThat(rejected(again)).isEqualTo(new ChangeRejection.ReusedId(MemberId.of(1)));
         }
 
         @Test
         void areRefusedTogetherForTheFirstThatIsWrong() {
             var none = new RemoveVoters(ids(1, 2, 3), false);
-            assertThat(refused(new Batch(List.of(none, new Promote(ids(8))))))
+            assertThat(rejected(new Batch(List.of(none, new Promote(ids(8))))))
                     .isEqualTo(unknown(8));
         }
     }

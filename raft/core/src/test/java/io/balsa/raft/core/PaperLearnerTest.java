@@ -2,13 +2,13 @@ package io.balsa.raft.core;
 
 import static io.balsa.raft.core.ExampleGroups.FIVE;
 import static io.balsa.raft.core.ExampleGroups.FOUR;
-import static io.balsa.raft.core.ExampleGroups.answer;
 import static io.balsa.raft.core.ExampleGroups.at;
 import static io.balsa.raft.core.ExampleGroups.change;
 import static io.balsa.raft.core.ExampleGroups.configured;
 import static io.balsa.raft.core.ExampleGroups.ids;
 import static io.balsa.raft.core.ExampleGroups.leader;
 import static io.balsa.raft.core.ExampleGroups.memberWith;
+import static io.balsa.raft.core.ExampleGroups.response;
 import static io.balsa.raft.core.ExampleGroups.voters;
 import static io.balsa.raft.core.LoneMember.SELF;
 import static io.balsa.raft.core.LoneMember.THREE;
@@ -155,7 +155,7 @@ class PaperLearnerTest {
         assertThat(configured(leader)).hasSize(1);
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
 
-        answer(leader, FOUR, 3);
+        response(leader, FOUR, 3);
         assertThat(leader.raft().membership().voterSets())
                 .containsExactly(ids(SELF, TWO, THREE), ids(TWO, FOUR));
     }

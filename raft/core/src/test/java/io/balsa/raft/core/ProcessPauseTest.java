@@ -128,10 +128,10 @@ class ProcessPauseTest {
     void doesNotLetALeaderGoOnForAnAnswerThatItHasHeardBefore() {
         var leader = leader();
         leader.pass(TIMING.heartbeatNanos());
-        var answer = new HeartbeatResponse(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
-        leader.hear(TWO, answer);
+        var response = new HeartbeatResponse(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
+        leader.hear(TWO, response);
 
-        leader.step(LATE, new Event.Received(TWO, answer));
+        leader.step(LATE, new Event.Received(TWO, response));
         leader.pass(0);
 
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
