@@ -55,8 +55,8 @@ public final class BoundedChecks implements Function<String, String> {
                 if (report.violation() != null) {
                     return report.violation();
                 }
-                if (!report.unmet().isEmpty()) {
-                    return "NothingMissed: " + report.unmet();
+                if (!report.uncovered().isEmpty()) {
+                    return "NothingMissed: " + report.uncovered();
                 }
             }
         }

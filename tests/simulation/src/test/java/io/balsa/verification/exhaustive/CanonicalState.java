@@ -52,7 +52,7 @@ final class CanonicalState {
                     "Persist.sequence");
 
     /// Moments of which it counts whether they have come.
-    private static final Set<String> MOMENTS =
+    private static final Set<String> INSTANTS =
             Set.of(
                     "Progress.acknowledgedStamp",
                     "LearnerCatchUp.giveUpAt",
@@ -86,7 +86,7 @@ final class CanonicalState {
 
     private enum Kind {
         VALUE,
-        MOMENT,
+        INSTANT,
         MARK,
         UNORDERED_LIST
     }
@@ -101,7 +101,7 @@ final class CanonicalState {
             if (MARKS.contains(name)) {
                 return new Part(field, Kind.MARK);
             }
-            return new Part(field, MOMENTS.contains(name) ? Kind.MOMENT : Kind.VALUE);
+            return new Part(field, INSTANTS.contains(name) ? Kind.INSTANT : Kind.VALUE);
         }
     }
 
@@ -120,16 +120,16 @@ final class CanonicalState {
 
     /// @param names what to call each member: `names[1]` is the new name of member 1
     /// @param now the member's own time
-    static String of(Object thing, long[] names, long now) {
+    static String of(Object value, long[] names, long now) {
         var canonicalState =
                 new CanonicalState(names, now, Collections.newSetFromMap(new IdentityHashMap<>()));
-        canonicalState.add(thing);
+        canonicalState.add(value);
         return canonicalState.text.toString();
     }
 
     /// What is named above and is not in the core any more: to be struck out.
     static List<String> unknownNames() {
-        return Stream.of(LEFT_OUT, MOMENTS, MARKS)
+        return Stream.of(LEFT_OUT, INSTANTS, MARKS)
                 .flatMap(Set::stream)
                 .filter(name -> !isField(name))
                 .sorted()
@@ -152,15 +152,15 @@ final class CanonicalState {
         return false;
     }
 
-    private void add(@Nullable Object thing) {
-        switch (thing) {
+    private void add(@Nullable Object value) {
+        switch (value) {
             case null -> text.append('-');
             case MemberId member -> text.append('m').append(names[(int) member.value()]);
-            case Number _, Boolean _, CharSequence _, Enum<?> _ -> text.append(thing);
+            case Number _, Boolean _, CharSequence _, Enum<?> _ -> text.append(value);
             case Map<?, ?> map -> addMap(map);
             case Set<?> set -> addSorted(set);
             case Collection<?> collection -> addOrdered(collection);
-            default -> addFields(thing);
+            default -> addFields(value);
         }
     }
 
@@ -172,35 +172,35 @@ final class CanonicalState {
                         .collect(joining(",", "{", "}")));
     }
 
-    private void addSorted(Collection<?> things) {
-        text.append(things.stream().map(this::of).sorted().collect(joining(",", "{", "}")));
+    private void addSorted(Collection<?> values) {
+        text.append(values.stream().map(this::of).sorted().collect(joining(",", "{", "}")));
     }
 
-    private void addOrdered(Collection<?> things) {
+    private void addOrdered(Collection<?> values) {
         text.append('[');
-        for (var thing : things) {
-            add(thing);
+        for (var value : values) {
+            add(value);
             text.append(',');
         }
         text.append(']');
     }
 
     /// In a text of its own.
-    private String of(@Nullable Object thing) {
+    private String of(@Nullable Object value) {
         var part = new CanonicalState(names, now, seen);
-        part.add(thing);
+        part.add(value);
         return part.text.toString();
     }
 
-    private void addFields(Object thing) {
-        if (!(thing instanceof Record) && !seen.add(thing)) {
+    private void addFields(Object value) {
+        if (!(value instanceof Record) && !seen.add(value)) {
             text.append('^');
             return;
         }
-        text.append(thing.getClass().getSimpleName()).append('(');
+        text.append(value.getClass().getSimpleName()).append('(');
         try {
-            for (var part : PARTS.computeIfAbsent(thing.getClass(), CanonicalState::parts)) {
-                addPart(thing, part);
+            for (var part : PARTS.computeIfAbsent(value.getClass(), CanonicalState::parts)) {
+                addPart(value, part);
                 text.append(';');
             }
         } catch (IllegalAccessException closed) {
@@ -209,23 +209,23 @@ final class CanonicalState {
         text.append(')');
     }
 
-    private void addPart(Object thing, Part part) throws IllegalAccessException {
+    private void addPart(Object value, Part part) throws IllegalAccessException {
         switch (part.kind) {
-            case VALUE -> add(part.field.get(thing));
-            case UNORDERED_LIST -> addSorted((Collection<?>) part.field.get(thing));
-            case MOMENT -> addInstant(part.field.getLong(thing));
+            case VALUE -> add(part.field.get(value));
+            case UNORDERED_LIST -> addSorted((Collection<?>) part.field.get(value));
+            case INSTANT -> addInstant(part.field.getLong(value));
             case MARK -> {
-                var stamp = part.field.getLong(thing);
+                var stamp = part.field.getLong(value);
                 add(stamp == Long.MAX_VALUE || stamp == Long.MIN_VALUE);
             }
         }
     }
 
-    private void addInstant(long moment) {
-        if (moment == Long.MAX_VALUE || moment <= now) {
-            text.append(moment <= now ? "past" : "never");
+    private void addInstant(long instant) {
+        if (instant == Long.MAX_VALUE || instant <= now) {
+            text.append(instant <= now ? "past" : "never");
         } else {
-            text.append(moment - now <= Stepper.HEARTBEAT ? "soon" : "far");
+            text.append(instant - now <= Stepper.HEARTBEAT ? "soon" : "far");
         }
     }
 

@@ -21,8 +21,8 @@ class ExhaustiveTest {
         var report = Exploration.of(bounds);
 
         System.out.println(report);
-        assertThat(report.violation()).as(report.way()).isNull();
-        assertThat(report.unmet()).as("what makes the rules bite").isEmpty();
+        assertThat(report.violation()).as(report.path()).isNull();
+        assertThat(report.uncovered()).as("what makes the rules bite").isEmpty();
     }
 
     @Test

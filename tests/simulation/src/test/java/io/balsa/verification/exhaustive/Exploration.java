@@ -27,7 +27,7 @@ final class Exploration {
     private final Stepper stepper;
     private final VisitedStates visited;
     private final List<Step> leaderRequests;
-    private final ArrayDeque<Frame> way = new ArrayDeque<>();
+    private final ArrayDeque<Frame> path = new ArrayDeque<>();
 
     // The current state of the search.
     private final ExploredMemberState[] members;
@@ -78,10 +78,10 @@ final class Exploration {
     private ExplorationReport run() {
         var begun = System.nanoTime();
         begin();
-        while (!way.isEmpty() && violation == null) {
-            var frame = way.getLast();
+        while (!path.isEmpty() && violation == null) {
+            var frame = path.getLast();
             if (frame.next == frame.moves.size()) {
-                leave(way.removeLast());
+                leave(path.removeLast());
             } else {
                 attempt(frame.moves.get(frame.next++));
             }
@@ -97,7 +97,7 @@ final class Exploration {
                 seen(),
                 Duration.ofNanos(System.nanoTime() - begun),
                 violation,
-                told());
+                describePath());
     }
 
     private SortedSet<String> seen() {
@@ -118,7 +118,7 @@ final class Exploration {
             members[at] = stepper.start(new Started(MemberId.of(at + 1), disk));
         }
         isNew();
-        way.add(new Frame(null, new Before(members[0], 0, used), moves()));
+        path.add(new Frame(null, new Before(members[0], 0, used), moves()));
     }
 
     private boolean isNew() {
@@ -146,7 +146,7 @@ final class Exploration {
         for (var position = 0; position < past.size(); position++) {
             if (past.item(position) instanceof SentMessage sentMessage
                     && isFor(sentMessage, member)) {
-                var step = new Step.Hears(sentMessage);
+                var step = new Step.Receives(sentMessage);
                 addAll(at, step, outcomes(member, past.number(position), sentMessage), moves);
             }
         }
@@ -217,7 +217,7 @@ final class Exploration {
         var frame = new Frame(move, before, List.of());
         if (outcome.violation() != null || next == null) {
             violation = outcome.violation();
-            way.add(frame);
+            path.add(frame);
             return;
         }
         members[move.member] = next;
@@ -237,8 +237,8 @@ final class Exploration {
             violation = past.lostOf(members);
         }
         noteStage(member, next);
-        way.add(new Frame(move, before, violation == null ? moves() : List.of()));
-        depth = Math.max(depth, way.size() - 1);
+        path.add(new Frame(move, before, violation == null ? moves() : List.of()));
+        depth = Math.max(depth, path.size() - 1);
     }
 
     private void noteStage(ExploredMemberState before, ExploredMemberState after) {
@@ -274,7 +274,7 @@ final class Exploration {
             ExploredMemberState member, int number, SentMessage sentMessage) {
         var known = member.known(number);
         if (known == null) {
-            known = stepper.take(member, new Step.Hears(sentMessage));
+            known = stepper.take(member, new Step.Receives(sentMessage));
             member.learn(number, known);
         }
         return known;
@@ -290,9 +290,9 @@ final class Exploration {
         past.shrink(frame.before.size);
     }
 
-    private String told() {
+    private String describePath() {
         var text = new StringBuilder();
-        for (var frame : way) {
+        for (var frame : path) {
             if (frame.entered != null) {
                 var self = members[frame.entered.member].started.self();
                 text.append("%s %s%n".formatted(self, frame.entered.step));

@@ -17,7 +17,7 @@ import java.util.SortedSet;
 /// @param seen the kinds of messages and facts, the terms that had a leader, and the stages of
 ///   joint memberships
 /// @param violation the rule that was broken, null when none was
-/// @param way the steps that led to the violation, one per line
+/// @param path the steps that led to the violation, one per line
 record ExplorationReport(
         Bounds bounds,
         long states,
@@ -29,11 +29,11 @@ record ExplorationReport(
         SortedSet<String> seen,
         Duration time,
         @Nullable String violation,
-        String way) {
+        String path) {
 
     /// What these bounds should meet and did not. If this is not empty, the exploration no longer
     /// tests what it was written for.
-    List<String> unmet() {
+    List<String> uncovered() {
         return bounds.purpose().stream().filter(kind -> !seen.contains(kind)).toList();
     }
 
@@ -46,6 +46,6 @@ record ExplorationReport(
                                 coreSteps,
                                 items,
                                 time.toMillis() / 1e3,
-                                violation == null ? "" : "%n%s%n%s".formatted(violation, way));
+                                violation == null ? "" : "%n%s%n%s".formatted(violation, path));
     }
 }

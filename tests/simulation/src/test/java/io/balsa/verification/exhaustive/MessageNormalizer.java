@@ -44,10 +44,12 @@ final class MessageNormalizer {
 
     /// The answer in the form in which the leader receives it. An answer to a late message gets the
     /// stamp `fresh`. A conflict never does, because it may be a copy.
-    static Message heard(Message answer, long fresh) {
-        return isStamped(answer) && !(answer instanceof Message.Conflict) && stampOf(answer) == LATE
-                ? withStamp(answer, fresh)
-                : answer;
+    static Message received(Message response, long fresh) {
+        return isStamped(response)
+                        && !(response instanceof Message.Conflict)
+                        && stampOf(response) == LATE
+                ? withStamp(response, fresh)
+                : response;
     }
 
     private static boolean isStamped(Message message) {

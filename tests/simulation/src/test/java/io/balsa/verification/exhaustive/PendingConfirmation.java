@@ -34,9 +34,9 @@ final class PendingConfirmation {
                         && term == raft.term())) {
             readTerm = raft.term();
         }
-        if (event instanceof Event.Received(_, Message.Acknowledgement answer)
-                && answer.term() == raft.term()
-                && answer.unprovenId() != Message.NO_UNPROVEN_ID) {
+        if (event instanceof Event.Received(_, Message.Acknowledgement response)
+                && response.term() == raft.term()
+                && response.unprovenId() != Message.NO_UNPROVEN_ID) {
             unprovenTerm = raft.term();
         }
     }

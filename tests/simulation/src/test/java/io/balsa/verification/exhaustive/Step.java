@@ -5,7 +5,7 @@ import io.balsa.raft.core.Event;
 /// A step of one member.
 sealed interface Step {
     /// A message arrives. It may arrive again later.
-    record Hears(SentMessage sentMessage) implements Step {}
+    record Receives(SentMessage sentMessage) implements Step {}
 
     /// The member has waited long enough for a leader, or for votes.
     record Campaigns() implements Step {}

@@ -149,14 +149,14 @@ final class Stepper {
 
         private void act(Step step) {
             switch (step) {
-                case Step.Hears(var sentMessage)
+                case Step.Receives(var sentMessage)
                         when pendingConfirmation.isDuplicateReadRequest(sentMessage) -> {}
-                case Step.Hears(var sentMessage) ->
+                case Step.Receives(var sentMessage) ->
                         tell(
                                 new Event.Received(
                                         sentMessage.from(),
                                         before.isLeader
-                                                ? MessageNormalizer.heard(
+                                                ? MessageNormalizer.received(
                                                         sentMessage.message(), now + LONG / 2)
                                                 : sentMessage.message()));
                 case Step.Campaigns() ->

@@ -34,9 +34,9 @@ import java.util.regex.Pattern;
 /// stopped, and it says what it tries next. It runs in the folder of `raft-core`, because the tests
 /// of the core look for their traces there.
 final class MutantKiller {
-    static final String ANSWER = "mutant\t";
+    static final String RESULT = "mutant\t";
     static final String TRYING = "trying\t";
-    static final String UNSOUND = "unsound\t";
+    static final String BASELINE_FAILED = "unsound\t";
     static final String SURVIVES = "nothing";
     static final String NO_MUTANT = "does not compile";
     static final String CHECK_FIRST = "check-first";
@@ -46,7 +46,7 @@ final class MutantKiller {
     private static final int WORK_SECONDS_MAX = 20;
 
     private static final int EXHAUSTIVE_WORK_SECONDS_MAX = 240;
-    private static final Pattern STORY = Pattern.compile("traces/([^/]+)\\.txt");
+    private static final Pattern TRACE = Pattern.compile("traces/([^/]+)\\.txt");
 
     private final List<Mutant> mutants = Mutants.all();
     private final Map<String, byte[]> tests;
@@ -79,8 +79,8 @@ final class MutantKiller {
         var input = new InputStreamReader(System.in, StandardCharsets.UTF_8);
         try (var numbers = new BufferedReader(input)) {
             for (var line = numbers.readLine(); line != null; line = numbers.readLine()) {
-                var death = killer.kill(killer.mutants.get(Integer.parseInt(line)));
-                System.out.println(ANSWER + death);
+                var killedBy = killer.kill(killer.mutants.get(Integer.parseInt(line)));
+                System.out.println(RESULT + killedBy);
             }
         }
     }
@@ -95,9 +95,9 @@ final class MutantKiller {
 
     /// Otherwise a test that always fails would look like a killer.
     private void checkThatNothingFailsWithoutAMutant() throws Exception {
-        var death = kill(Map.of());
-        if (!death.equals(SURVIVES)) {
-            System.out.println(UNSOUND + death);
+        var killedBy = kill(Map.of());
+        if (!killedBy.equals(SURVIVES)) {
+            System.out.println(BASELINE_FAILED + killedBy);
             System.exit(1);
         }
     }
@@ -108,7 +108,7 @@ final class MutantKiller {
             mutated =
                     PatchedClassLoader.compile(
                             mutant.name(), Map.of(mutant.file(), mutant.source()));
-        } catch (IllegalStateException refused) {
+        } catch (IllegalStateException failure) {
             return NO_MUTANT;
         }
         return kill(mutated);
@@ -162,7 +162,7 @@ final class MutantKiller {
 
     private static String nameOf(Class<?> test, TestIdentifier identifier) {
         var shown = identifier.getDisplayName();
-        var story = STORY.matcher(shown);
+        var story = TRACE.matcher(shown);
         if (story.find()) {
             return "trace " + story.group(1);
         }

@@ -26,8 +26,8 @@ final class MutantKillerProcess implements AutoCloseable {
     static final String NO_PROCESS = "end of the process in ";
 
     private static final String END = "";
-    private static final List<String> SAYINGS =
-            List.of(MutantKiller.TRYING, MutantKiller.ANSWER, MutantKiller.UNSOUND);
+    private static final List<String> PREFIXES =
+            List.of(MutantKiller.TRYING, MutantKiller.RESULT, MutantKiller.BASELINE_FAILED);
 
     private final boolean isCheckingFirst;
     private @Nullable Running running;
@@ -39,7 +39,7 @@ final class MutantKillerProcess implements AutoCloseable {
     }
 
     private record Running(
-            Process process, BufferedWriter input, LinkedBlockingQueue<String> said) {}
+            Process process, BufferedWriter input, LinkedBlockingQueue<String> output) {}
 
     /// The test that kills the mutant with this number.
     String kill(int number) throws IOException, InterruptedException {
@@ -51,15 +51,15 @@ final class MutantKillerProcess implements AutoCloseable {
         }
         now.input.write(number + "\n");
         now.input.flush();
-        var said = await(now);
-        if (said.startsWith(MutantKiller.ANSWER)) {
-            return said.substring(MutantKiller.ANSWER.length());
+        var output = await(now);
+        if (output.startsWith(MutantKiller.RESULT)) {
+            return output.substring(MutantKiller.RESULT.length());
         }
         close();
-        if (said.startsWith(MutantKiller.UNSOUND)) {
-            throw new IllegalStateException("something fails without a mutant: " + said);
+        if (output.startsWith(MutantKiller.BASELINE_FAILED)) {
+            throw new IllegalStateException("something fails without a mutant: " + output);
         }
-        return said;
+        return output;
     }
 
     /// The answer, or how the process ended without one.
@@ -70,17 +70,17 @@ final class MutantKillerProcess implements AutoCloseable {
         var before = workOf(running.process);
         while (workOf(running.process).minus(before).compareTo(workMax) < 0
                 && System.nanoTime() - begun < TIME_MAX.toNanos()) {
-            var said = running.said.poll(1, TimeUnit.SECONDS);
-            if (said == null) {
+            var output = running.output.poll(1, TimeUnit.SECONDS);
+            if (output == null) {
                 continue;
             }
-            if (said.equals(END)) {
+            if (output.equals(END)) {
                 return NO_PROCESS + tried;
             }
-            if (!said.startsWith(MutantKiller.TRYING)) {
-                return said;
+            if (!output.startsWith(MutantKiller.TRYING)) {
+                return output;
             }
-            var parts = said.split("\t", 3);
+            var parts = output.split("\t", 3);
             workMax = Duration.ofSeconds(Long.parseLong(parts[1]));
             tried = parts[2];
             before = workOf(running.process);
@@ -109,23 +109,23 @@ final class MutantKillerProcess implements AutoCloseable {
                         .directory(Mutants.CORE.toFile())
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
-        var said = new LinkedBlockingQueue<String>();
-        Thread.ofVirtual().start(() -> listen(process, said));
-        return new Running(process, process.outputWriter(StandardCharsets.UTF_8), said);
+        var output = new LinkedBlockingQueue<String>();
+        Thread.ofVirtual().start(() -> listen(process, output));
+        return new Running(process, process.outputWriter(StandardCharsets.UTF_8), output);
     }
 
-    private static void listen(Process process, LinkedBlockingQueue<String> said) {
+    private static void listen(Process process, LinkedBlockingQueue<String> output) {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             for (var line = output.readLine(); line != null; line = output.readLine()) {
-                if (SAYINGS.stream().anyMatch(line::startsWith)) {
-                    said.add(line);
+                if (PREFIXES.stream().anyMatch(line::startsWith)) {
+                    output.add(line);
                 }
             }
         } catch (IOException stopped) {
-            said.add(END);
+            output.add(END);
             return;
         }
-        said.add(END);
+        output.add(END);
     }
 
     /// Absolute paths, because the process runs in another folder.

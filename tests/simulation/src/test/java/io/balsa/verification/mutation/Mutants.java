@@ -39,11 +39,11 @@ final class Mutants {
     /// In an order that depends only on the sources.
     static List<Mutant> all() throws IOException {
         var mutants = new ArrayList<Mutant>();
-        Map<String, Integer> namesakes = new HashMap<>();
+        Map<String, Integer> occurrences = new HashMap<>();
         for (var file : sources(SOURCES)) {
             if (!LEFT_OUT.contains(file.getFileName().toString())) {
                 for (var mutant : in(file)) {
-                    var count = namesakes.merge(mutant.name(), 1, Integer::sum);
+                    var count = occurrences.merge(mutant.name(), 1, Integer::sum);
                     mutants.add(count == 1 ? mutant : numbered(mutant, count));
                 }
             }
@@ -68,8 +68,8 @@ final class Mutants {
         return sum.getValue() % every == 0;
     }
 
-    static List<Path> sources(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
+    static List<Path> sources(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
         }
     }

@@ -52,7 +52,7 @@ class MutantsTest {
     }
 
     @Test
-    void killsAFew(@TempDir Path folder) throws Exception {
+    void killsAFew(@TempDir Path directory) throws Exception {
         var mutants = Mutants.all();
         var chosen = new ArrayList<Integer>();
         for (var number = 0; number < mutants.size(); number++) {
@@ -61,7 +61,7 @@ class MutantsTest {
             }
         }
         assertThat(chosen).as("the few: name others where the core changed").hasSameSizeAs(FEW);
-        var table = MutantTable.fresh(folder.resolve("few.txt"));
+        var table = MutantTable.fresh(directory.resolve("few.txt"));
 
         killAll(chosen, table, false);
 
@@ -128,9 +128,9 @@ class MutantsTest {
             for (var at = next.getAndIncrement(); at < chosen.size(); at = next.getAndIncrement()) {
                 var number = chosen.get(at);
                 var begun = System.nanoTime();
-                var death = killer.kill(number);
+                var killedBy = killer.kill(number);
                 var seconds = (System.nanoTime() - begun) / NANOS_PER_SECOND;
-                table.add(new MutantTable.Row(seconds, death, mutants.get(number).name()));
+                table.add(new MutantTable.Row(seconds, killedBy, mutants.get(number).name()));
             }
         }
         return true;

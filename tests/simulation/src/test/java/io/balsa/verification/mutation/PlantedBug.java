@@ -25,8 +25,8 @@ record PlantedBug(String name, Path file, List<Change> changes, long seed) {
         return in("raft/node/src/main/java/io/balsa/raft/node/loop", name, type, changes);
     }
 
-    private static PlantedBug in(String folder, String name, String type, Change... changes) {
-        return new PlantedBug(name, Path.of(folder, type + ".java"), List.of(changes), 1);
+    private static PlantedBug in(String directory, String name, String type, Change... changes) {
+        return new PlantedBug(name, Path.of(directory, type + ".java"), List.of(changes), 1);
     }
 
     PlantedBug foundBy(long seed) {

@@ -22,22 +22,25 @@ class CorruptionSimulationTest {
 
     @Test
     void losesNothingAndComesBack() throws IOException {
-        var met = new Coverage();
+        var coverage = new Coverage();
         var seeds = Seeds.chosen().limit(Integer.getInteger("sim.seeds", SEEDS)).toArray();
         for (var seed : seeds) {
-            met.add(Seeds.verify(seed, BALSA, TRACES));
+            coverage.add(Seeds.verify(seed, BALSA, TRACES));
         }
         if (seeds.length >= SEEDS) {
-            assertThat(wanted()).filteredOn(what -> met.of(what) == 0).as(met.toString()).isEmpty();
+            assertThat(wanted())
+                    .filteredOn(what -> coverage.of(what) == 0)
+                    .as(coverage.toString())
+                    .isEmpty();
         }
     }
 
     /// Deltas are hit, too, but too rarely to count on it in so few seeds.
     private static List<String> wanted() {
         var wanted = new ArrayList<>(List.of("members: replaces its log after random damage"));
-        for (var damage : List.of("BIT_ROT", "LOST_WRITE", "MISDIRECTED_WRITE")) {
+        for (var corruption : List.of("BIT_ROT", "LOST_WRITE", "MISDIRECTED_WRITE")) {
             for (var file : List.of("log", "ballot", "snapshot")) {
-                wanted.add("members: has %s in a %s file".formatted(damage, file));
+                wanted.add("members: has %s in a %s file".formatted(corruption, file));
             }
         }
         return wanted;

@@ -25,12 +25,12 @@ class DivergenceFoundTest {
 
     /// A store with a difference that only its digest shows. The simulation's own checks see equal
     /// states.
-    private record Damaged<R>(RegisterStateMachine<R> store, long damage)
+    private record Diverging<R>(RegisterStateMachine<R> store, long corruption)
             implements RegisterStateMachine<R> {
         @Override
         public StateDigest stateDigest() {
             var digest = store.stateDigest();
-            return new StateDigest(digest.format(), digest.value() + damage);
+            return new StateDigest(digest.format(), digest.value() + corruption);
         }
 
         @Override
@@ -73,12 +73,13 @@ class DivergenceFoundTest {
     void findsStatesThatDifferUnderAllFaults() {
         var groups = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
-            var damage = new AtomicLong();
+            var corruption = new AtomicLong();
             var report =
                     Simulation.run(
                             seed,
                             SystemUnderTest.of(() ->
-                                    new Damaged<>(new KvRegisters(), damage.incrementAndGet())));
+                                    new Diverging<>(
+                                            new KvRegisters(), corruption.incrementAndGet())));
 
             if (report.coverage().of("digests of what was applied") > 0) {
                 groups++;

@@ -96,8 +96,9 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
     @Override
     public Result read(String key) {
         var query = RangeQuery.of(KeyRange.of(Bytes.of(key)));
-        if (store.read(query) instanceof KvResult.RangeResult(_, var pairs, _, _)) {
-            return new Result.Value(pairs.isEmpty() ? null : pairs.getFirst().value().text());
+        if (store.read(query) instanceof KvResult.RangeResult(_, var keyValues, _, _)) {
+            return new Result.Value(
+                    keyValues.isEmpty() ? null : keyValues.getFirst().value().text());
         }
         throw new AssertionError("a range query is answered with a range");
     }

@@ -8,8 +8,8 @@ import java.util.List;
 /// does not meet that any more, it stands for another run than it did: another seed has to take its
 /// place, which [SoakTest] finds.
 ///
-/// @param meets what it is for, as [Coverage] counts it
-record PinnedSeed(long seed, String meets) {
+/// @param covers what it is for, as [Coverage] counts it
+record PinnedSeed(long seed, String covers) {
     static final List<PinnedSeed> ALL =
             List.of(
                     // A leader dies between both memberships, and the next one goes on.
@@ -41,6 +41,6 @@ record PinnedSeed(long seed, String meets) {
     /// The option that repeats it.
     @Override
     public String toString() {
-        return "-Dsim.seed=%d: %s".formatted(seed, meets);
+        return "-Dsim.seed=%d: %s".formatted(seed, covers);
     }
 }

@@ -15,7 +15,7 @@ final class RequiredCoverage {
     private static final long TIMES_MIN = 5;
 
     /// Effects of faults.
-    private static final List<String> WOUNDS =
+    private static final List<String> FAULT_EFFECTS =
             List.of(
                     "members: crashes",
                     "members: fails while it starts",
@@ -31,7 +31,7 @@ final class RequiredCoverage {
                     "damaged logs replaced together");
 
     /// Effects of the operator's requests, and of members that fall behind.
-    private static final List<String> WORK =
+    private static final List<String> OPERATOR_EFFECTS =
             List.of(
                     "memberships changed",
                     "learners promoted",
@@ -49,12 +49,12 @@ final class RequiredCoverage {
     private RequiredCoverage() {}
 
     /// What the seeds met too rarely.
-    static List<String> unmet(Coverage met) {
+    static List<String> uncovered(Coverage coverage) {
         var faults = Stream.of(Fault.values()).map(Fault::name);
         var tasks = Stream.of(OperatorTask.values()).map(task -> "operator: " + task);
-        var results = Stream.concat(WOUNDS.stream(), WORK.stream());
+        var results = Stream.concat(FAULT_EFFECTS.stream(), OPERATOR_EFFECTS.stream());
         return Stream.concat(Stream.concat(faults, tasks), results)
-                .filter(what -> met.of(what) < TIMES_MIN)
+                .filter(what -> coverage.of(what) < TIMES_MIN)
                 .toList();
     }
 }

@@ -43,7 +43,7 @@ class ServiceSimulationTest {
                                             new SimulatedWatches(world))));
     private static final Path TRACES = Path.of("target", "service-simulation");
 
-    private final Coverage met = new Coverage();
+    private final Coverage coverage = new Coverage();
 
     static LongStream seeds() {
         return Long.getLong("sim.seed") == null && Integer.getInteger("sim.seeds") == null
@@ -54,13 +54,13 @@ class ServiceSimulationTest {
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("seeds")
     void leasesAndWatchesKeepTheirPromises(long seed) throws IOException {
-        met.add(Seeds.verify(seed, BALSA, TRACES));
+        coverage.add(Seeds.verify(seed, BALSA, TRACES));
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
     void meetsAllThatItIsFor() {
-        assumeTrue(met.of("seeds") >= SEEDS, "fewer seeds than in a build");
+        assumeTrue(coverage.of("seeds") >= SEEDS, "fewer seeds than in a build");
 
         for (var wanted :
                 List.of(
@@ -69,7 +69,7 @@ class ServiceSimulationTest {
                         "leases that ended",
                         "leases that ended in several steps",
                         "watched revisions")) {
-            assertThat(met.of(wanted)).as("%s of%n%s", wanted, met).isGreaterThan(SEEDS);
+            assertThat(coverage.of(wanted)).as("%s of%n%s", wanted, coverage).isGreaterThan(SEEDS);
         }
     }
 

@@ -67,11 +67,11 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
         var clock = store(member).newLeaseClock(() -> member.process().now() / MILLISECOND);
         var present = new HashSet<Long>();
         ((KvRegisters) member.machine()).listen(() -> checkEnds(store(member), present));
-        look(member, clock);
+        poll(member, clock);
     }
 
     /// Does what a server does on the leader.
-    private void look(Member<KvResult> member, LeaseClock clock) {
+    private void poll(Member<KvResult> member, LeaseClock clock) {
         world.time()
                 .after(
                         POLL_NANOS,
@@ -79,7 +79,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                                 member.process()
                                         .reach(() -> {
                                             recordDue(member, clock);
-                                            look(member, clock);
+                                            poll(member, clock);
                                         }));
     }
 

@@ -31,21 +31,21 @@ class SimulationTest {
     private static final Path TRACES = Path.of("target", "simulation");
 
     /// What the successful runs of all seeds met.
-    private final Coverage met = new Coverage();
+    private final Coverage coverage = new Coverage();
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("io.balsa.raft.testkit.simulation.Seeds#chosen")
     void staysSafeUnderFaultsAndComesBackOnceTheyEnd(long seed) throws IOException {
-        met.add(Seeds.verify(seed, BALSA, TRACES));
+        coverage.add(Seeds.verify(seed, BALSA, TRACES));
     }
 
     /// Otherwise faults without any effect would let every test pass.
     @Test
     @Order(Integer.MAX_VALUE)
     void meetsAllThatItIsForInTheSeedsOfABuild() {
-        assumeTrue(met.of("seeds") >= Seeds.DEFAULT_COUNT, "fewer seeds than in a build");
+        assumeTrue(coverage.of("seeds") >= Seeds.DEFAULT_COUNT, "fewer seeds than in a build");
 
-        assertThat(RequiredCoverage.unmet(met)).as(met.toString()).isEmpty();
+        assertThat(RequiredCoverage.uncovered(coverage)).as(coverage.toString()).isEmpty();
     }
 
     static List<PinnedSeed> pinned() {
@@ -59,7 +59,7 @@ class SimulationTest {
 
         var metHere = Seeds.verify(pinned.seed(), BALSA, TRACES);
 
-        assertThat(metHere.of(pinned.meets())).as(pinned.meets()).isPositive();
+        assertThat(metHere.of(pinned.covers())).as(pinned.covers()).isPositive();
     }
 
     @Test
