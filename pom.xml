@@ -104,6 +104,7 @@
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.1</protobuf.version>
+    <rocksdb.platform>linux64</rocksdb.platform>
     <rocksdb.version>11.8.1</rocksdb.version>
     <shedlock.version>7.9.0</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
@@ -344,12 +345,12 @@
         <artifactId>htm</artifactId>
         <version>${htm.version}</version>
       </dependency>
-      <!-- For Linux with glibc. The jar without a classifier is much larger, for it has all systems. -->
+      <!-- The jar without a classifier contains every platform, and is much larger. -->
       <dependency>
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
-        <classifier>linux64</classifier>
+        <classifier>${rocksdb.platform}</classifier>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
@@ -545,6 +546,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <rocksdb.platform>osx</rocksdb.platform>
+      </properties>
+    </profile>
     <!--
       The jar tool reads the module descriptor, and that of an older Java, which maven-jar-plugin
       would call, refuses one of Java 25. So the right one adds it.

@@ -28,7 +28,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>linux64</classifier>
+      <classifier>${rocksdb.platform}</classifier>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

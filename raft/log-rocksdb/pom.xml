@@ -21,7 +21,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>linux64</classifier>
+      <classifier>${rocksdb.platform}</classifier>
       <optional>true</optional>
     </dependency>
     <dependency>

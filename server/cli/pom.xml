@@ -94,7 +94,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>linux64</classifier>
+      <classifier>${rocksdb.platform}</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -114,13 +114,13 @@
       </resource>
     </resources>
     <plugins>
-      <!-- What the launcher starts: this jar, and all it needs beside it in lib. -->
+      <!-- The launcher runs this jar, with its dependencies in lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>collect-what-it-needs</id>
+            <id>collect-libraries</id>
             <phase>package</phase>
             <goals>
               <goal>copy-dependencies</goal>
@@ -128,6 +128,18 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- For ./balsa. The packages leave it out: it is large, and specific to a platform. -->
+          <execution>
+            <id>collect-optional-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>rocksdbjni</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/optional</outputDirectory>
             </configuration>
           </execution>
         </executions>

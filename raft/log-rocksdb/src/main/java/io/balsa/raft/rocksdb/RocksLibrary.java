@@ -1,26 +1,50 @@
 package io.balsa.raft.rocksdb;
 
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
-/// The library RocksDB. It contains native code for each system, so it is not installed with Balsa.
+/// Loads RocksDB's native library. Its jar is platform-specific, so it is an optional dependency.
 public final class RocksLibrary {
     private RocksLibrary() {}
 
-    /// Loads it. Call this before you use another class of this package.
+    /// Loads the library. Call this before using any other class of this package. Idempotent and
+    /// thread-safe.
     ///
-    /// @throws IOException when it is not installed, or does not run on this system; the message
-    ///   says what to do
-    public static void load() throws IOException {
+    /// The native code is extracted below `ROCKSDB_SHAREDLIB_DIR`, or else the temporary directory,
+    /// and deleted as soon as it is loaded. RocksDB alone would leave it behind after a crash.
+    ///
+    /// @throws IOException if the library is not installed or does not run on this platform; the
+    ///   message says what to do
+    public static synchronized void load() throws IOException {
+        var parent =
+                System.getenv()
+                        .getOrDefault(
+                                "ROCKSDB_SHAREDLIB_DIR", System.getProperty("java.io.tmpdir"));
+        var directory = Files.createTempDirectory(Path.of(parent), "balsa-rocksdb");
         try {
+            NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             RocksDB.loadLibrary();
         } catch (LinkageError | RuntimeException missing) {
             throw new IOException(
-                    "the library RocksDB is missing (%s): put the jar of org.rocksdb:rocksdbjni for"
+                    "cannot load RocksDB (%s): put the jar of org.rocksdb:rocksdbjni for this"
                                     .formatted(missing)
-                            + " this system into the folder lib/optional of Balsa",
+                            + " platform into Balsa's lib/optional directory",
                     missing);
+        } finally {
+            delete(directory);
+        }
+    }
+
+    /// Best effort: Windows does not delete a library that is loaded.
+    private static void delete(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
+            if (files.allMatch(file -> file.toFile().delete())) {
+                Files.delete(directory);
+            }
         }
     }
 }

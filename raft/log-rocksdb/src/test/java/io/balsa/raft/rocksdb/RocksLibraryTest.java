@@ -1,14 +1,44 @@
 package io.balsa.raft.rocksdb;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 class RocksLibraryTest {
+    @Test
+    void leavesNoCopyBehindIfTheProcessIsKilled(@TempDir Path temporary) throws Exception {
+        var process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Djava.io.tmpdir=" + temporary,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                LoadAndHalt.class.getName())
+                        .redirectErrorStream(true)
+                        .start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    static final class LoadAndHalt {
+        private LoadAndHalt() {}
+
+        static void main() throws IOException {
+            RocksLibrary.load();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
     @Test
     void saysWhatToDoIfItIsMissing() throws Exception {
         var load = new WithoutRocks().loadClass(RocksLibrary.class.getName()).getMethod("load");

@@ -10,6 +10,7 @@ import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.EffectiveSetting;
+import io.balsa.server.startup.OptionalLibraries;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -53,7 +55,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            var settings = ConfigReader.read(file, options.overrides()).settings();
+            var config = ConfigReader.read(file, options.overrides());
+            OptionalLibraries.load(config);
+            var settings = config.settings();
             var out = spec.commandLine().getOut();
             out.print(
                     switch (output) {
@@ -63,7 +67,7 @@ public final class CheckCommand implements Callable<Integer> {
                     });
             out.flush();
             return ExitCode.OK;
-        } catch (ConfigException failure) {
+        } catch (ConfigException | IOException failure) {
             throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
         }
     }

@@ -1,0 +1,23 @@
+package io.balsa.server.startup;
+
+import io.balsa.raft.rocksdb.RocksLibrary;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.ServerConfig.Engine;
+import io.balsa.server.config.ServerConfig.LogKind;
+
+import java.io.IOException;
+
+/// The libraries that only some configurations need, and that an installation may lack.
+public final class OptionalLibraries {
+    private OptionalLibraries() {}
+
+    /// Loads the libraries that `config` needs.
+    ///
+    /// @throws IOException if one is missing; the message says how to install it
+    public static void load(ServerConfig config) throws IOException {
+        var storage = config.storage();
+        if (storage.log() == LogKind.ROCKSDB || storage.engine() == Engine.ROCKSDB) {
+            RocksLibrary.load();
+        }
+    }
+}
