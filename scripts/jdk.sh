@@ -3,7 +3,7 @@
 
 java_version=25
 
-# Every folder that may hold a JDK, best first.
+# Every directory that may hold a JDK, best first.
 possible_jdks() {
   printf '%s\n' "${JAVA_HOME:-}" "${JAVA25_HOME:-}" "${JAVA_HOME_25_X64:-}"
   local java

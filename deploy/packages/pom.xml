@@ -11,7 +11,7 @@
   </parent>
   <artifactId>balsa-packages</artifactId>
   <packaging>pom</packaging>
-  <description>What people install: a tarball, and with -Ppackages a Debian package.</description>
+  <description>The tarball and, with -Ppackages, the Debian package.</description>
 
   <dependencies>
     <dependency>
@@ -65,7 +65,7 @@
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>jlink-writes-to-a-new-folder-only</id>
+                <id>jlink-needs-a-new-directory</id>
                 <phase>prepare-package</phase>
                 <goals>
                   <goal>clean</goal>
@@ -106,7 +106,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
-              <!-- An archive, because jdeb takes the files of a folder in whatever order they come. -->
+              <!-- An archive, because jdeb takes the files of a directory in no defined order. -->
               <execution>
                 <id>java-runtime-archive</id>
                 <phase>package</phase>
