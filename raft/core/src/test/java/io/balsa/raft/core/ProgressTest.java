@@ -124,12 +124,12 @@ class ProgressTest {
     void doesNotProveAReadmittedFollowerByWhatItHeldBefore() {
         var follower = new Progress(3, 0);
         follower.onStamp(10);
-        follower.hear(new Appended(2, 2, 10, 77), 2, 0);
+        follower.onResponse(new Appended(2, 2, 10, 77), 2, 0);
         assertThat(follower.unproven().hasCaughtUp()).isTrue();
 
         follower.isolate();
         follower.readmit(3);
-        follower.hear(new Appended(2, 0, 11, 77), 2, 0);
+        follower.onResponse(new Appended(2, 0, 11, 77), 2, 0);
 
         assertThat(follower.isUnproven()).isTrue();
         assertThat(follower.unproven().hasCaughtUp()).isFalse();

@@ -13,7 +13,7 @@ class UnprovenFollowerTest {
     private final FollowerLogTrust.Unproven unproven = new FollowerLogTrust.Unproven();
 
     private boolean hear(long stamp, long number) {
-        return unproven.hear(new Appended(2, 1, stamp, number), SENT, 5);
+        return unproven.onResponse(new Appended(2, 1, stamp, number), SENT, 5);
     }
 
     @Test
@@ -52,25 +52,25 @@ class UnprovenFollowerTest {
         assertThat(unproven.takeRound()).isTrue();
         assertThat(unproven.takeRound()).isFalse();
 
-        unproven.hear(new Appended(2, 1, 200, 78), 200, 9);
+        unproven.onResponse(new Appended(2, 1, 200, 78), 200, 9);
 
         assertThat(unproven.takeRound()).isTrue();
         assertThat(unproven.isConfirmedBy(200)).isFalse();
         assertThat(unproven.isConfirmedBy(201)).isTrue();
-        assertThat(unproven.tell(2)).isEqualTo(new Message.Proven(2, 78));
+        assertThat(unproven.provenMessage(2)).isEqualTo(new Message.Proven(2, 78));
     }
 
     @Test
     void hasCaughtUpByWhatTheFollowerHasAcknowledgedSinceItBegan() {
         assertThat(unproven.hasCaughtUp()).isFalse();
-        unproven.hear(new Appended(2, 8, 200, 77), 200, 9);
+        unproven.onResponse(new Appended(2, 8, 200, 77), 200, 9);
         assertThat(unproven.hasCaughtUp()).isFalse();
 
-        unproven.hear(new Appended(2, 9, 201, 77), 200, 12);
-        unproven.hear(new Appended(2, 7, 202, 77), 200, 12);
+        unproven.onResponse(new Appended(2, 9, 201, 77), 200, 12);
+        unproven.onResponse(new Appended(2, 7, 202, 77), 200, 12);
         assertThat(unproven.hasCaughtUp()).isTrue();
 
-        unproven.hear(new Appended(2, 8, 203, 78), 203, 9);
+        unproven.onResponse(new Appended(2, 8, 203, 78), 203, 9);
         assertThat(unproven.hasCaughtUp()).isFalse();
     }
 
@@ -101,12 +101,12 @@ class UnprovenFollowerTest {
     /// The follower was isolated in between, and returns with the same number.
     @Test
     void isAnotherOneOnceItWasForgotten() {
-        unproven.hear(new Appended(2, 8, 90, 77), SENT, 5);
+        unproven.onResponse(new Appended(2, 8, 90, 77), SENT, 5);
         assertThat(unproven.hasCaughtUp()).isTrue();
         unproven.forget();
         assertThat(unproven.isActive()).isFalse();
 
-        unproven.hear(new Appended(2, 1, 200, 77), 200, 5);
+        unproven.onResponse(new Appended(2, 1, 200, 77), 200, 5);
 
         assertThat(unproven.hasCaughtUp()).isFalse();
     }

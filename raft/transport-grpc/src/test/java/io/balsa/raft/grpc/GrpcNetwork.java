@@ -112,7 +112,7 @@ final class GrpcNetwork implements AutoCloseable {
         return parsed;
     }
 
-    FaultProxy way(MemberId from, MemberId to) {
+    FaultProxy proxy(MemberId from, MemberId to) {
         return loopback.proxy(from, to);
     }
 

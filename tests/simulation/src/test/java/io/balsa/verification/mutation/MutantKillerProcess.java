@@ -115,8 +115,8 @@ final class MutantKillerProcess implements AutoCloseable {
     }
 
     private static void listen(Process process, LinkedBlockingQueue<String> output) {
-        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            for (var line = output.readLine(); line != null; line = output.readLine()) {
+        try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
+            for (var line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (PREFIXES.stream().anyMatch(line::startsWith)) {
                     output.add(line);
                 }
