@@ -1,0 +1,67 @@
+# scripts/site.sh copies the pages into docs_dir and runs MkDocs.
+site_name: Balsa
+docs_dir: ../target/site-pages
+use_directory_urls: false # The site also works from the file system.
+
+theme:
+  name: material
+  font: false
+  features: [navigation.tabs, navigation.indexes, search.highlight]
+  palette:
+    primary: brown
+
+markdown_extensions:
+  - tables
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+
+nav:
+  - Home: README.md
+  - Use:
+      - docs/use/README.md
+      - docs/use/usage-guide.md
+      - docs/use/usage-guide.zh.md
+      - docs/use/api.md
+      - docs/use/console.md
+      - docs/use/client.md
+      - docs/use/spring-boot.md
+      - docs/use/quarkus.md
+      - docs/use/from-etcd.md
+      - docs/use/from-zookeeper.md
+      - docs/use/from-consul.md
+      - docs/use/compatibility.md
+  - Operate:
+      - docs/operate/README.md
+      - docs/operate/deploy.md
+      - docs/operate/configuration.md
+      - docs/operate/security.md
+      - docs/operate/operations.md
+      - docs/operate/metrics.md
+      - docs/operate/tracing.md
+      - docs/operate/performance.md
+      - docs/operate/rocksdb.md
+  - Embed:
+      - docs/embed/README.md
+      - docs/embed/guide.md
+      - docs/embed/member.md
+  - Internals:
+      - docs/internals/README.md
+      - ARCHITECTURE.md
+      - docs/internals/testing.md
+      - docs/internals/log-format.md
+      - docs/internals/snapshot-format.md
+      - docs/internals/peer-tcp.md
+      - docs/internals/peer-http.md
+      - docs/internals/lease-reads.md
+      - docs/internals/divergence.md
+      - docs/internals/regressions.md
+      - docs/internals/performance.md
+      - docs/decisions/README.md
+  - Javadoc: javadoc/index.html
+  - Project:
+      - CHANGELOG.md
+      - docs/versioning.md
+      - CONTRIBUTING.md
+      - SECURITY.md
