@@ -22,7 +22,7 @@ final class ExampleState {
     private long index;
 
     ExampleState() throws IOException {
-        apply(CommandFormat.encode(new Command.RaiseVersion(KvStore.VERSION)));
+
         apply(CommandFormat.encode(new Command.GrantLease(7, 1_000)));
         for (var i = 0; i < 150; i++) {
             put(i % 100);

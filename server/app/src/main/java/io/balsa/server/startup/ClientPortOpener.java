@@ -39,7 +39,6 @@ import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.Endpoints;
-import io.balsa.server.service.store.GroupVersion;
 import io.balsa.server.startup.PeerPortOpener.PeerPort;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -219,12 +218,10 @@ final class ClientPortOpener {
     }
 
     private EtcdMaintenance maintenance(MemberServices services, ResponseHeaders headers) {
-        var version = new GroupVersion(services.store(), peerPort.transport()::applicationVersion);
         var space =
                 new EtcdMaintenance.Space(
                         config.limits().store().bytesMax(), StoreOpener.sortSpace(config));
-        return new EtcdMaintenance(
-                version, services.requests(), services.membership(), headers, space);
+        return new EtcdMaintenance(services.requests(), services.membership(), headers, space);
     }
 
     private EtcdCluster.Urls urls() {

@@ -28,8 +28,6 @@ import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.store.DeletionLimit;
-import io.balsa.server.service.store.GroupVersion;
-import io.balsa.server.service.store.LargeStoreVersion;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreQuota;
 import io.balsa.server.service.store.WriteTracer;
@@ -106,7 +104,6 @@ public final class StartupSequence {
         var store = new ReplicatedStore(node, replica, deadlines, storeOptions(replica));
         metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
         metrics.bindSnapshots(disks.snapshots()::chain);
-        LargeStoreVersion.start(new GroupVersion(store, transport::applicationVersion), clock);
         maintain(store, disks.cluster(), metrics, clock);
         var validation = new RequestValidation(config.limits().requests());
         var requests = new StoreRequests(store, validation, metrics.storeListener());

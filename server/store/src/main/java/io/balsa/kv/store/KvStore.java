@@ -74,16 +74,13 @@ import java.util.function.Supplier;
 ///
 /// Not thread-safe: use one thread at a time, for commands and reads.
 public final class KvStore implements StateMachine<LazyResult> {
-    /// The newest commands and snapshots that this program understands. Version 1 has
-    /// [Command.RefusePuts], for the others see below. Add one whenever older programs could not
-    /// follow, and use what is new only once the group has this [#version].
-    public static final int VERSION = 3;
+    /// The highest cluster version that this build supports. Increment it for any change to
+    /// commands or snapshots that older builds could not apply identically, and use the change only
+    /// once [#version] has reached the new number.
+    public static final int VERSION = 1;
 
-    /// The version from which on snapshots may hold deltas.
-    public static final int DELTA_VERSION = 2;
-
-    /// The version from which on [Lease#ENDED_BYTES_MAX] holds.
-    public static final int ENDED_BYTES_VERSION = 3;
+    /// The cluster version of a new store.
+    public static final int FIRST_VERSION = 1;
 
     /// The revision of an empty store. The first write creates the next one.
     public static final long FIRST_REVISION = MvccStore.FIRST_REVISION;
@@ -99,7 +96,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     private static final int REMEMBERED_WEIGHT = 8;
 
     /// Change this number whenever the same state gets another digest.
-    private static final int DIGEST_FORMAT = 5;
+    private static final int DIGEST_FORMAT = 6;
 
     /// About what a pair takes in memory beside its key and value. Part of the format: must be the
     /// same on every member, forever.
@@ -107,10 +104,11 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     private final MvccStore store;
     private final Sessions sessions;
+    private final int supportedVersion;
     private final LeaseCommands leaseCommands;
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
-    private int version;
+    private int version = FIRST_VERSION;
     private long quota;
     private boolean refusesPuts;
     private volatile boolean isFull;
@@ -126,26 +124,35 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// For tests: with another limit than [#ENDED_KEYS_MAX].
     public KvStore(SessionLimits sessionLimits, int endedKeysMax) {
-        this(sessionLimits, endedKeysMax, new MemoryStore());
+        this(sessionLimits, endedKeysMax, new MemoryStore(), VERSION);
     }
 
     /// Keeps the latest pairs in `latest`, which is empty and belongs to this store from now on.
     public KvStore(OrderedStore latest) {
-        this(SessionLimits.DEFAULT, ENDED_KEYS_MAX, latest);
+        this(SessionLimits.DEFAULT, ENDED_KEYS_MAX, latest, VERSION);
     }
 
-    private KvStore(SessionLimits sessionLimits, int endedKeysMax, OrderedStore latest) {
+    /// For tests of upgrades: a store that claims to support cluster versions up to `version`.
+    public static KvStore supporting(int version) {
+        return new KvStore(SessionLimits.DEFAULT, ENDED_KEYS_MAX, new MemoryStore(), version);
+    }
+
+    private KvStore(
+            SessionLimits sessionLimits,
+            int endedKeysMax,
+            OrderedStore latest,
+            int supportedVersion) {
+        this.supportedVersion = supportedVersion;
         this.store = new MvccStore(latest);
         this.sessions = new Sessions(sessionLimits);
-        this.leaseCommands =
-                new LeaseCommands(store.leases(), store, endedKeysMax, this::endedBytesMax);
+        this.leaseCommands = new LeaseCommands(store.leases(), store, endedKeysMax);
     }
 
     /// Applies a command that [CommandFormat] encoded. Invalid bytes change nothing, and the answer
     /// says so.
     @Override
     public LazyResult apply(EntryId id, ByteBuffer command) {
-        var hasHistory = !CommandFormat.isWithoutHistory(command);
+
         Command known;
         try {
             known = CommandReader.read(command);
@@ -164,7 +171,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         }
         var outcome =
                 switch (wanted) {
-                    case Execute execute -> execute(sessionOwner(principal), execute, hasHistory);
+                    case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
                     case RefusePuts(var isRefusing) -> refusePuts(isRefusing);
@@ -177,9 +184,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                     case ChangeAuth(var change) -> changeAuth(change);
                     case OnBehalfOf _ -> throw new IllegalStateException("that is a problem");
                 };
-        if (!hasHistory) {
-            store.forgetHistory();
-        }
+
         compareWithQuota();
         return outcome;
     }
@@ -190,13 +195,13 @@ public final class KvStore implements StateMachine<LazyResult> {
         return switch (command) {
             case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
             case Execute execute when !hasRoomFor(execute) -> Problem.STORE_FULL;
-            case Execute execute -> execution(execute, true).problem(execute.operation());
+            case Execute execute -> execution(execute).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
             case GrantLease _ when isFull -> Problem.STORE_FULL;
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
-            case RefusePuts _ when version < 1 -> Problem.OLDER_MEMBERS;
+
             case ChangeAuth(var change) -> new AuthEdit(auth).carryOut(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Compact _, GrantLease _, RevokeLease _, RefusePuts _ -> null;
@@ -206,8 +211,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// See [WriteCheck#keysMax].
     public long keysMax(Execute command, long newKeys) {
-        var check =
-                new WriteCheck(store.now(), _ -> true, command.limits(), readWeight(command), true);
+        var check = new WriteCheck(store.now(), _ -> true, command.limits(), readWeight(command));
         return Math.min(
                 check.keysMax(command.operation(), newKeys), command.limits().transactionKeysMax());
     }
@@ -216,13 +220,12 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// thread. Cheap until it is called. It assumes that all leases exist.
     public Supplier<@Nullable Problem> deferredProblem(Execute command) {
         var check =
-                new WriteCheck(
-                        store.freeze(), _ -> true, command.limits(), readWeight(command), true);
+                new WriteCheck(store.freeze(), _ -> true, command.limits(), readWeight(command));
         return () -> check.problem(command.operation());
     }
 
-    private LazyResult execute(String owner, Execute command, boolean hasHistory) {
-        return sessions.answer(owner, command, revision(), () -> carryOut(command, hasHistory));
+    private LazyResult execute(String owner, Execute command) {
+        return sessions.answer(owner, command, revision(), () -> carryOut(command));
     }
 
     /// Sessions belong to a user by name. All anonymous clients are one owner.
@@ -230,12 +233,12 @@ public final class KvStore implements StateMachine<LazyResult> {
         return principal instanceof Principal.User(var name, _) ? name : "";
     }
 
-    private LazyResult carryOut(Execute command, boolean hasHistory) {
+    private LazyResult carryOut(Execute command) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
         if (problem != null || !hasRoomFor(command)) {
             return new Rejected(revision(), problem != null ? problem : Problem.STORE_FULL);
         }
-        var outcome = execution(command, hasHistory).run(command.operation());
+        var outcome = execution(command).run(command.operation());
         store.commit();
         return outcome;
     }
@@ -244,17 +247,13 @@ public final class KvStore implements StateMachine<LazyResult> {
         return !isFull || !command.operation().mayPut();
     }
 
-    private WriteExecution execution(Execute command, boolean hasHistory) {
-        return new WriteExecution(store, command.limits(), readWeight(command), hasHistory);
+    private WriteExecution execution(Execute command) {
+        return new WriteExecution(store, command.limits(), readWeight(command));
     }
 
     /// The answer in a session is part of the state, so every member makes it, and pays for it.
     private static int readWeight(Execute command) {
         return command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
-    }
-
-    private long endedBytesMax() {
-        return version < ENDED_BYTES_VERSION ? Long.MAX_VALUE : Lease.ENDED_BYTES_MAX;
     }
 
     private KvResult compact(long revision) {
@@ -282,11 +281,11 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// @throws IllegalStateException if this program does not understand the version. Then it must
     ///   not go on: it would do something else than the others
     private KvResult raiseVersion(int raised) {
-        if (raised > VERSION) {
+        if (raised > supportedVersion) {
             throw new IllegalStateException(
                     ("the group uses version %d of commands, and this program understands version"
                                     + " %d: install the version of Balsa that the others have")
-                            .formatted(raised, VERSION));
+                            .formatted(raised, supportedVersion));
         }
         version = Math.max(version, raised);
         return new SettingResult(revision());
@@ -307,7 +306,6 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     private void setAuth(AuthState state) {
         auth = state;
-        // So that a store without users has the digest that it had in earlier versions.
         authDigest =
                 state.revision() == AuthState.EMPTY.revision()
                         ? 0
@@ -320,10 +318,10 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new WholeState(header(), store.freeze(), changes().freeze(), store.onView());
     }
 
-    /// Null until all members understand it: the others may get it, too.
+    /// The changes since the last stored snapshot, or null if a full snapshot is needed.
     @Override
     public @Nullable StateView delta() {
-        var changes = version < DELTA_VERSION ? null : store.unstoredChanges();
+        var changes = store.unstoredChanges();
         return changes == null ? null : new StateDelta(header(), changes, store.onView());
     }
 
@@ -346,7 +344,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     @Override
     public void restore(InputStream in) throws IOException {
         // Watches must not see the new changes with the old permissions.
-        var header = StateRestoration.restore(in, store, VERSION, last -> setAuth(last.auth()));
+        var header =
+                StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.groupVersion();
         quota = header.quota();
         refusesPuts = header.refusesPuts();
@@ -362,7 +361,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// Replaces everything by `content`. No session is known afterwards, and there is no quota.
     public void restore(StoreContent content) throws IOException {
-        version = 0;
+        version = FIRST_VERSION;
         quota = 0;
         refusesPuts = false;
         var compacted = content.compactedRevision();
@@ -384,9 +383,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, quota);
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        if (version > 0) { // Older programs do not know it.
-            written = StateHash.mix(written, 2L * version + (refusesPuts ? 1 : 0));
-        }
+        written = StateHash.mix(written, 2L * version + (refusesPuts ? 1 : 0));
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 

@@ -5,77 +5,75 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.command.Command.RefusePuts;
-import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KvResult.PutResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.Operation.Put;
-import io.balsa.kv.store.model.Problem;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
-/// While members have different versions of Balsa, all of them must do the same.
+/// All members must behave identically during a rolling upgrade. `NEXT` is a made-up version.
 class GroupVersionTest {
-    private final LoggedStore store = new LoggedStore();
+    private static final int NEXT = KvStore.VERSION + 1;
 
-    private static Put put(String key) {
-        return new Put(Bytes.of(key), Bytes.of("x"), false);
+    private final LoggedStore current = new LoggedStore();
+    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT));
+
+    private static void raise(LoggedStore store, int version) {
+        store.apply(CommandFormat.encode(new RaiseVersion(version)));
     }
 
-    private byte[] snapshot() throws IOException {
+    private static ByteArrayInputStream snapshot(LoggedStore store) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var view = store.store.view()) {
             view.writeTo(bytes);
         }
-        return bytes.toByteArray();
+        return new ByteArrayInputStream(bytes.toByteArray());
     }
 
     @Test
-    void newCommandsWaitForAllMembers() {
-        var refuse = CommandFormat.encode(new RefusePuts(true));
-        assertThat(store.apply(refuse.duplicate()))
-                .isEqualTo(new Rejected(1, Problem.OLDER_MEMBERS));
-        assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
+    void anUpgradedMemberCanBeRolledBackUntilTheVersionIsRaised() throws IOException {
+        upgraded.put("a", "x");
 
-        store.apply(CommandFormat.encode(new RaiseVersion(1)));
-        store.apply(refuse);
-        assertThat(store.apply(put("a"))).isEqualTo(new Rejected(2, Problem.STORE_FULL));
-        store.apply(CommandFormat.encode(new RefusePuts(false)));
-        assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
-    }
+        current.store.restore(snapshot(upgraded));
 
-    /// Older members must be able to read it.
-    @Test
-    void snapshotsHaveTheOldFormatUntilThen() throws Exception {
-        assertThat(ByteBuffer.wrap(snapshot()).getInt()).isEqualTo(5);
-
-        store.apply(CommandFormat.encode(new RaiseVersion(1)));
-        store.apply(CommandFormat.encode(new RefusePuts(true)));
-        var restored = new KvStore();
-        restored.restore(new ByteArrayInputStream(snapshot()));
-        assertThat(restored.version()).isEqualTo(1);
-        assertThat(restored.isFull()).isTrue();
-        assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
+        assertThat(current.store.version()).isEqualTo(KvStore.FIRST_VERSION);
+        assertThat(current.store.stateDigest()).isEqualTo(upgraded.store.stateDigest());
     }
 
     @Test
-    void anOldProgramDoesNotGoOnInANewerGroup() throws Exception {
-        var newer = CommandFormat.encode(new RaiseVersion(KvStore.VERSION + 1));
-        assertThatThrownBy(() -> store.apply(newer))
+    void theVersionNeverDecreases() {
+        raise(upgraded, NEXT);
+        raise(upgraded, KvStore.FIRST_VERSION);
+
+        assertThat(upgraded.store.version()).isEqualTo(NEXT);
+    }
+
+    @Test
+    void theVersionIsPartOfTheSnapshotAndTheDigest() throws IOException {
+        raise(upgraded, NEXT);
+
+        var restored = KvStore.supporting(NEXT);
+        restored.restore(snapshot(upgraded));
+
+        assertThat(restored.version()).isEqualTo(NEXT);
+        assertThat(restored.stateDigest())
+                .isEqualTo(upgraded.store.stateDigest())
+                .isNotEqualTo(current.store.stateDigest());
+    }
+
+    @Test
+    void aMemberStopsAtAVersionThatItDoesNotSupport() {
+        assertThatThrownBy(() -> raise(current, NEXT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("install the version of Balsa that the others have");
+    }
 
-        store.apply(CommandFormat.encode(new RaiseVersion(KvStore.VERSION)));
-        var bytes = ByteBuffer.wrap(snapshot());
-        var at = Integer.BYTES + 3 * Long.BYTES;
-        assertThat(bytes.getInt(at)).isEqualTo(KvStore.VERSION);
-        bytes.putInt(at, KvStore.VERSION + 1);
-        assertThatThrownBy(() -> new KvStore().restore(new ByteArrayInputStream(bytes.array())))
+    @Test
+    void aMemberRejectsASnapshotOfAVersionThatItDoesNotSupport() {
+        raise(upgraded, NEXT);
+
+        assertThatThrownBy(() -> current.store.restore(snapshot(upgraded)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("install the version of Balsa that the others have");
     }

@@ -7,7 +7,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.Compact;
-import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.snapshot.StateMerger;
 
@@ -26,7 +25,7 @@ class KvDeltaTest {
 
     private static LoggedStore store() {
         var store = new LoggedStore(LIMITS);
-        store.apply(CommandFormat.encode(new RaiseVersion(KvStore.VERSION)));
+
         for (var i = 0; i < 500; i++) {
             store.put("key-" + i, "value".repeat(5));
         }
@@ -167,22 +166,6 @@ class KvDeltaTest {
 
         assertThat(save(store.store)).isTrue();
         assertIsStored(store.store);
-    }
-
-    /// Older members may be sent it, too.
-    @Test
-    void isWrittenOnceAllMembersUnderstandIt() throws IOException {
-        var store = new LoggedStore(LIMITS);
-        for (var i = 0; i < 100; i++) {
-            store.put("key-" + i, "value");
-        }
-        save(store.store);
-        store.put("key-7", "new");
-        assertThat(store.store.delta()).isNull();
-
-        store.apply(CommandFormat.encode(new RaiseVersion(2)));
-
-        assertThat(store.store.delta()).isNotNull();
     }
 
     /// After a failure, the next delta has everything since the last one that was stored.

@@ -3,14 +3,7 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.store.codec.CommandFormat;
-import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.KvResult.Rejected;
-import io.balsa.kv.store.model.Operation;
-import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.SessionLimits;
 
@@ -20,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HexFormat;
 
 /// A store comes back from a snapshot as it was, and goes on as if nothing had happened.
 class KvSnapshotTest {
@@ -73,79 +65,6 @@ class KvSnapshotTest {
             var query = RangeQuery.of(KeyRange.ALL).at(revision);
             assertThat(one.read(query)).isEqualTo(other.read(query));
         }
-    }
-
-    /// From before the store had a history: revision 7, no sessions, one pair.
-    @Test
-    void aSnapshotWithoutHistoryIsReadAndHasAHistoryFromThenOn() throws Exception {
-        var old =
-                HexFormat.of()
-                        .parseHex(
-                                "00000001"
-                                        + "0000000000000007"
-                                        + "00000000"
-                                        + "0000000000000001"
-                                        + "000000016b"
-                                        + "0000000176"
-                                        + "0000000000000002"
-                                        + "0000000000000005"
-                                        + "0000000000000003");
-        var store = new LoggedStore();
-        store.store.restore(new ByteArrayInputStream(old));
-        store.put("k", "w");
-
-        var all = RangeQuery.of(KeyRange.ALL);
-        assertThat(store.read(all.at(7)).pairs())
-                .containsExactly(new KeyValue(Bytes.of("k"), Bytes.of("v"), 2, 5, 3));
-        assertThat(store.store.read(all.at(6))).isEqualTo(new Rejected(8, Problem.COMPACTED));
-        assertThat(store.store.changes().since(8, 10)).hasSize(1);
-        var again = new KvStore();
-        again.restore(new ByteArrayInputStream(snapshot(store.store)));
-        assertSameHistory(again, store.store);
-        assertThat(again.stateDigest()).isEqualTo(store.store.stateDigest());
-    }
-
-    /// From before there was a quota: revision 7, compacted at 5, a pair with a lease.
-    @Test
-    void aSnapshotWithoutAQuotaIsRead() throws Exception {
-        var old =
-                HexFormat.of()
-                        .parseHex(
-                                "00000003"
-                                        + "0000000000000007"
-                                        + "0000000000000005"
-                                        + "0000000000000006"
-                                        + "00000000"
-                                        + "00000000"
-                                        + "01"
-                                        + "000000016b"
-                                        + "0000000176"
-                                        + "0000000000000002"
-                                        + "0000000000000005"
-                                        + "0000000000000003"
-                                        + "0000000000000009"
-                                        + "0000");
-        var store = new KvStore();
-        store.restore(new ByteArrayInputStream(old));
-
-        assertThat(((KvResult.RangeResult) store.read(RangeQuery.of(KeyRange.ALL))).pairs())
-                .containsExactly(new KeyValue(Bytes.of("k"), Bytes.of("v"), 2, 5, 3, 9, 0));
-        assertThat(store.quota()).isZero();
-    }
-
-    /// A member that has such a snapshot and one that replays the log come to the same.
-    @Test
-    void aLogFromBeforeTheHistoryLeavesWhatItsSnapshotHas() throws Exception {
-        var store = new LoggedStore();
-        for (var i = 0; i < 3; i++) {
-            var put = CommandFormat.encode(new Operation.Put(Bytes.of("k"), Bytes.of("v"), false));
-            store.apply(put.put(0, (byte) 1));
-        }
-
-        assertThat(store.store.compactedRevision()).isEqualTo(4);
-        assertThat(store.store.changes().compactedRevision()).isEqualTo(5);
-        assertThat(store.store.read(RangeQuery.of(KeyRange.ALL).at(3)))
-                .isEqualTo(new Rejected(4, Problem.COMPACTED));
     }
 
     @Test

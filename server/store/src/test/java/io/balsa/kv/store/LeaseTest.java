@@ -25,8 +25,6 @@ import io.balsa.kv.store.mvcc.CompactedRevisionException;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -242,21 +240,18 @@ class LeaseTest {
         assertThat(several.keys(RangeQuery.of(KeyRange.ALL))).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, ''", "3, d e"})
-    void theEndsOfLeasesWithLargeValuesTakeSeveralStepsOnceAllMembersKnowThat(
-            int version, String left) {
-        apply(new Command.RaiseVersion(version));
+    @Test
+    void revokingLeasesWithLargeValuesTakesSeveralSteps() {
         apply(new GrantLease(7, TTL));
         apply(new GrantLease(8, TTL));
         var third = Bytes.owning(new byte[(int) Lease.ENDED_BYTES_MAX / 3]);
         for (var key : List.of("a", "b", "c", "d", "e")) {
             log.apply(new Put(Bytes.of(key), third, key.compareTo("c") < 0 ? 7L : 8L, false));
         }
-        var ends = new CheckpointLeases(List.of(new Remaining(7, 2, 0), new Remaining(8, 3, 0)));
+        var ends = new CheckpointLeases(List.of(new Remaining(7, 1, 0), new Remaining(8, 2, 0)));
 
         apply(ends);
-        assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo(left);
+        assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo("d e");
 
         apply(ends);
         assertThat(store.extent().keys()).isZero();

@@ -94,6 +94,7 @@ class MalformedCommandsTest {
             random.nextBytes(bytes);
             bytes[0] = 2;
             bytes[1] = (byte) (random.nextInt(1, 6) | (random.nextBoolean() ? 0x80 : 0));
+            bytes[1] |= (byte) (random.nextBoolean() ? 0x20 : 0); // with work limits
             apply(bytes);
         }
     }

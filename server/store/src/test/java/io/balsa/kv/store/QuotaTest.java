@@ -96,6 +96,25 @@ class QuotaTest {
     }
 
     @Test
+    void rejectsPutsWhileTheAlarmIsRaised() throws Exception {
+        store.apply(CommandFormat.encode(new SetQuota(0)));
+        store.apply(CommandFormat.encode(new Command.RefusePuts(true)));
+        assertThat(store.apply(put("a"))).isEqualTo(full());
+
+        var bytes = new ByteArrayOutputStream();
+        try (var view = store.store.view()) {
+            view.writeTo(bytes);
+        }
+        var restored = new KvStore();
+        restored.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        assertThat(restored.isFull()).isTrue();
+        assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
+
+        store.apply(CommandFormat.encode(new Command.RefusePuts(false)));
+        assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
+    }
+
+    @Test
     void isStillFullAfterASnapshot() throws Exception {
         var bytes = new ByteArrayOutputStream();
         try (var view = store.store.view()) {

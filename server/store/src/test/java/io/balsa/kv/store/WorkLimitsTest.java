@@ -273,17 +273,18 @@ class WorkLimitsTest {
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
     }
 
-    /// From a log that was written before there were limits.
+    /// Otherwise its cost would be unbounded.
     @Test
-    void aCommandWithoutLimitsIsCarriedOutWhateverItCosts() {
+    void aTransactionWithoutLimitsIsMalformed() {
         var limits = new WorkLimits(1, 1);
         var hex =
                 HexFormat.of()
                         .formatHex(CommandFormat.encode(txn(LATEST, 1), null, limits).array());
         assertThat(hex).startsWith("02230202");
-        var old = HexFormat.of().parseHex("0203" + hex.substring("02230202".length()));
+        var unlimited = HexFormat.of().parseHex("0203" + hex.substring("02230202".length()));
 
-        assertThat(apply(store, ByteBuffer.wrap(old)).result()).isInstanceOf(TxnResult.class);
+        assertThat(apply(store, ByteBuffer.wrap(unlimited)).result())
+                .isEqualTo(new Rejected(store.revision(), Problem.MALFORMED_COMMAND));
     }
 
     private KvResult apply(Operation command, WorkLimits limits) {

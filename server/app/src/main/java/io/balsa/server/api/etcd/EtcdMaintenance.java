@@ -26,7 +26,6 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
-import io.balsa.server.service.store.GroupVersion;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
@@ -73,7 +72,6 @@ public final class EtcdMaintenance {
             Status.RESOURCE_EXHAUSTED.withDescription(
                     "balsa: this member is sending a snapshot already: wait, or ask another one");
 
-    private final GroupVersion groupVersion;
     private final ReplicatedStore store;
     private final StoreRequests requests;
     private final MembershipRequests changes;
@@ -94,12 +92,10 @@ public final class EtcdMaintenance {
     public record Space(long quota, SortSpace sorting) {}
 
     public EtcdMaintenance(
-            GroupVersion groupVersion,
             StoreRequests requests,
             MembershipRequests changes,
             ResponseHeaders headers,
             Space space) {
-        this.groupVersion = groupVersion;
         this.store = requests.store();
         this.requests = requests;
         this.changes = changes;
@@ -155,9 +151,7 @@ public final class EtcdMaintenance {
                             .thenCompose(refuses ->
                                     refuses == isRaising || type == AlarmType.CORRUPT
                                             ? completedFuture(answer(raised))
-                                            : groupVersion
-                                                    .reach(1)
-                                                    .thenCompose(_ -> store.execute(call, command))
+                                            : store.execute(call, command)
                                                     .thenApply(_ -> answer(raised)));
                 });
     }

@@ -7,42 +7,80 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Uses commands that older versions of Balsa do not know, but only when all members know them. So
-/// members of two versions can work together while a group is upgraded.
+/// Negotiates the cluster version, so that old and new members can coexist during a rolling
+/// upgrade.
 ///
-/// @param versions what the programs of other members understand; empty for members that this one
-///   was not connected to since it started
-public record GroupVersion(ReplicatedStore store, Function<MemberId, OptionalInt> versions) {
-    /// Completes when the cluster has a version ([KvStore#VERSION]), or fails when not all members
-    /// understand it.
+/// Members announce [KvStore#VERSION] in the peer handshake. Code that needs a version above
+/// [KvStore#FIRST_VERSION] calls [#reach] before it proposes its command. No command does yet.
+///
+/// @param versions the version that a member announced; empty if this member has not connected to
+///   it since startup
+public record GroupVersion(Cluster cluster, Function<MemberId, OptionalInt> versions) {
+    /// This member's access to the cluster.
+    public interface Cluster {
+        /// The cluster version in the local store.
+        CompletableFuture<Integer> version();
+
+        /// All other members, including learners.
+        List<MemberId> peers();
+
+        /// Completes when the command has been applied.
+        CompletableFuture<?> propose(RaiseVersion command);
+    }
+
+    /// Negotiates for the cluster that replicates `store`.
+    public static GroupVersion of(ReplicatedStore store, Function<MemberId, OptionalInt> versions) {
+        return new GroupVersion(new RaftCluster(store), versions);
+    }
+
+    /// Raises the cluster version to `version` if it is lower. Fails unless all members support it.
     public CompletableFuture<?> reach(int version) {
-        return store.ask(KvStore::version, Consistency.LOCAL)
-                .thenCompose(present ->
-                        present >= version
+        return cluster.version()
+                .thenCompose(current ->
+                        current >= version
                                 ? CompletableFuture.completedFuture(null)
                                 : raise(version));
     }
 
     private CompletableFuture<?> raise(int version) {
-        var state = store.state();
-        var older =
-                state.membership().members().stream()
-                        .filter(member -> !member.equals(state.member()))
+        var outdated =
+                cluster.peers().stream()
                         .filter(member -> versions.apply(member).orElse(-1) < version)
                         .map(MemberId::toString)
                         .collect(Collectors.joining(", "));
-        return older.isEmpty()
-                ? store.executeAsCluster(new RaiseVersion(version))
+        return outdated.isEmpty()
+                ? cluster.propose(new RaiseVersion(version))
                 : CompletableFuture.failedFuture(
                         RequestFailure.refused(
                                 FailureCategory.REFUSED,
-                                ("members of an older version do not know this command, or are not"
-                                                + " there: %s. Upgrade and start them first")
-                                        .formatted(older)));
+                                ("these members are unreachable or too old for this command: %s."
+                                                + " Upgrade and start them first")
+                                        .formatted(outdated)));
+    }
+
+    private record RaftCluster(ReplicatedStore store) implements Cluster {
+        @Override
+        public CompletableFuture<Integer> version() {
+            return store.ask(KvStore::version, Consistency.LOCAL);
+        }
+
+        @Override
+        public List<MemberId> peers() {
+            var state = store.state();
+            return state.membership().members().stream()
+                    .filter(member -> !member.equals(state.member()))
+                    .toList();
+        }
+
+        @Override
+        public CompletableFuture<?> propose(RaiseVersion command) {
+            return store.executeAsCluster(command);
+        }
     }
 }

@@ -70,13 +70,9 @@ import java.util.List;
 ///
 /// Every command has exactly one form, and every other string of bytes is refused: it has a problem
 /// rather than a meaning that members could differ in.
-///
-/// Version 1 is older than the store's history, and otherwise the same. It is still read, but no
-/// longer written.
 public final class CommandFormat {
 
     static final int VERSION = 2;
-    static final int WITHOUT_HISTORY = 1;
 
     static final int PUT = 1;
     static final int DELETE = 2;
@@ -211,11 +207,6 @@ public final class CommandFormat {
         writer.number(number);
     }
 
-    /// Whether the command is older than the store's history.
-    public static boolean isWithoutHistory(ByteBuffer command) {
-        return command.hasRemaining() && command.get(command.position()) == WITHOUT_HISTORY;
-    }
-
     /// The same command with a trace context.
     public static ByteBuffer withTrace(ByteBuffer plain, TraceContext trace) {
         return ByteBuffer.allocate(plain.limit() + TRACE_BYTES)
@@ -232,7 +223,7 @@ public final class CommandFormat {
     public static @Nullable TraceContext trace(ByteBuffer command) {
         var at = command.position();
         if (command.remaining() < 2 + TRACE_BYTES
-                || command.get(at) > VERSION
+                || command.get(at) != VERSION
                 || (command.get(at + 1) & WITH_TRACE) == 0) {
             return null;
         }
@@ -281,7 +272,7 @@ public final class CommandFormat {
     }
 
     /// Only these commands carry limits.
-    private static boolean mayTakeLong(Operation command) {
+    static boolean mayTakeLong(Operation command) {
         return switch (command) {
             case Put _ -> false;
             case DeleteRange(var keys, var previous) -> previous && !keys.isSingle();

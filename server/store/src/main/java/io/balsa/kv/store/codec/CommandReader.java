@@ -49,8 +49,7 @@ public final class CommandReader {
     }
 
     private Command command() throws MalformedCommandException {
-        var version = octet();
-        if (version != CommandFormat.VERSION && version != CommandFormat.WITHOUT_HISTORY) {
+        if (octet() != CommandFormat.VERSION) {
             throw new MalformedCommandException(Problem.UNKNOWN_FORMAT);
         }
         var kind = octet();
@@ -65,7 +64,7 @@ public final class CommandReader {
                             new OnBehalfOf(Principal.CLUSTER, command(octet()));
                     default -> command(rest);
                 };
-        require(version == CommandFormat.VERSION || command instanceof Execute);
+
         require(!source.hasRemaining());
         return command;
     }
@@ -81,8 +80,10 @@ public final class CommandReader {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_ONCE) == 0 ? null : sessionSerial();
-        var limits = (kind & CommandFormat.WITH_LIMITS) == 0 ? WorkLimits.NONE : limits();
+        var hasLimits = (kind & CommandFormat.WITH_LIMITS) != 0;
+        var limits = hasLimits ? limits() : WorkLimits.NONE;
         var operation = operation(kind & ~(CommandFormat.WITH_ONCE | CommandFormat.WITH_LIMITS), 1);
+        require(hasLimits == CommandFormat.mayTakeLong(operation));
         return new Execute(operation, sessionSerial, limits);
     }
 

@@ -9,14 +9,12 @@ import io.balsa.kv.store.model.KvResult.LeaseResult;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /// Carries out the commands for leases that have no `KvStore.problem`.
 public final class LeaseCommands {
     private final LeaseTable leases;
     private final Keys store;
     private final int endedKeysMax;
-    private final LongSupplier endedBytesMax;
 
     /// The key space from which revoked leases delete their keys, like etcd's `RangeDeleter`.
     public interface Keys {
@@ -32,12 +30,10 @@ public final class LeaseCommands {
     }
 
     /// @param endedKeysMax maximum number of keys that one command deletes
-    public LeaseCommands(
-            LeaseTable leases, Keys store, int endedKeysMax, LongSupplier endedBytesMax) {
+    public LeaseCommands(LeaseTable leases, Keys store, int endedKeysMax) {
         this.leases = leases;
         this.store = store;
         this.endedKeysMax = endedKeysMax;
-        this.endedBytesMax = endedBytesMax;
     }
 
     public KvResult grant(long id, long ttlMillis, long index) {
@@ -55,7 +51,7 @@ public final class LeaseCommands {
     /// The ends of leases in one command, which share its limits.
     private final class Ending {
         private int keysLeft = endedKeysMax;
-        private long bytesLeft = endedBytesMax.getAsLong();
+        private long bytesLeft = Lease.ENDED_BYTES_MAX;
 
         /// Deletes the lease's keys in order, up to the limits. The lease goes with its last key.
         void end(Lease lease) {

@@ -19,10 +19,6 @@ public enum Problem {
             "answer is too large: ask for less at a time, with a limit or a smaller range"),
     /// See `KvStore.isFull`.
     STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
-    /// See `KvStore.version`.
-    OLDER_MEMBERS(
-            Category.CONFLICT,
-            "some members do not know this command yet: upgrade all of them, and wait a second"),
     DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),
     LEASE_NOT_FOUND(Category.NOT_FOUND, "requested lease not found"),
     LEASE_EXISTS(Category.CONFLICT, "lease already exists"),

@@ -164,14 +164,6 @@ public final class MvccStore implements LeaseCommands.Keys {
         history.sweep();
     }
 
-    /// Makes all revisions except the latest unreadable, as before the store had a history.
-    public void forgetHistory() {
-        unstored.forget();
-        history.clear();
-        compactedRevision = revision;
-        log.reset(new KeyChangeLog(revision + 1, revision));
-    }
-
     /// Makes `revision` the first one that can be read. Cheap, because later commits free the
     /// memory bit by bit.
     public void compact(long revision) {

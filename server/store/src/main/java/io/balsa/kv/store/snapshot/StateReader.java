@@ -1,6 +1,5 @@
 package io.balsa.kv.store.snapshot;
 
-import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.AuthStateFormat;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
@@ -39,8 +38,6 @@ final class StateReader {
     /// For what is read seldom.
     private final DataInputStream data;
 
-    private int version;
-
     /// Changes up to this revision are not passed on, because they are in what was read before.
     private long knownRevision = Long.MIN_VALUE;
 
@@ -57,25 +54,25 @@ final class StateReader {
     ///
     /// @throws IOException when the bytes are of a format that is not known here
     StateHeader header() throws IOException {
-        version = in.readInt();
-        if (version < StateWriter.WITHOUT_HISTORY || version > StateWriter.VERSION) {
+        var version = in.readInt();
+        if (version != StateWriter.VERSION) {
             throw new IOException(
                     ("the snapshot has format %d, and this program reads formats up to %d: use the"
                                     + " version of Balsa that wrote it")
                             .formatted(version, StateWriter.VERSION));
         }
-        var revisions = revisions();
+        var revisions = new Revisions(in.readLong(), in.readLong(), in.readLong());
         lastRevision = revisions.last();
         var groupVersion = groupVersion();
-        var refusesPuts = groupVersion > 0 && in.readBoolean();
+        var refusesPuts = in.readBoolean();
         return new StateHeader(
                 revisions,
                 groupVersion,
                 refusesPuts,
-                version > StateWriter.WITHOUT_PLACES ? in.readLong() : 0,
+                in.readLong(),
                 sessions(),
                 leases(),
-                version > StateWriter.WITHOUT_USERS ? AuthStateFormat.read(data) : AuthState.EMPTY);
+                AuthStateFormat.read(data));
     }
 
     /// Reads what precedes the changes of the next delta. Returns null if there is none.
@@ -98,21 +95,10 @@ final class StateReader {
         return header();
     }
 
-    private Revisions revisions() throws IOException {
-        var last = in.readLong();
-        return hasHistory()
-                ? new Revisions(last, in.readLong(), in.readLong())
-                : new Revisions(last, last, last + 1);
-    }
-
-    private boolean hasHistory() {
-        return version != StateWriter.WITHOUT_HISTORY;
-    }
-
     /// @throws IOException when this program does not understand the version
     private int groupVersion() throws IOException {
-        var groupVersion = version > StateWriter.WITHOUT_GROUP_VERSION ? in.readInt() : 0;
-        if (groupVersion < 0 || groupVersion > supportedVersion) {
+        var groupVersion = in.readInt();
+        if (groupVersion < 1 || groupVersion > supportedVersion) {
             throw new IOException(
                     ("the snapshot is of a group that uses version %d of commands, and this"
                                     + " program understands version %d: install the version of"
@@ -158,30 +144,23 @@ final class StateReader {
 
     private List<Lease> leases() throws IOException {
         var leases = new ArrayList<Lease>();
-        if (version > StateWriter.WITHOUT_LEASES) {
-            for (var left = in.readCount(); left > 0; left--) {
-                leases.add(new Lease(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
-            }
+
+        for (var left = in.readCount(); left > 0; left--) {
+            leases.add(new Lease(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
         return leases;
     }
 
     /// Passes all pairs to `taker`.
     void pairs(Consumer<KeyValue> taker) throws IOException {
-        if (hasHistory()) {
-            while (in.readBoolean()) {
-                taker.accept(pair());
-            }
-        } else {
-            for (var left = in.readLong(); left > 0; left--) {
-                taker.accept(pair());
-            }
+        while (in.readBoolean()) {
+            taker.accept(pair());
         }
     }
 
     /// Passes the pair after each change to `taker`.
     void changes(Consumer<KeyValue> taker) throws IOException {
-        while (hasHistory() && in.readBoolean()) {
+        while (in.readBoolean()) {
             var pair = pair();
             if (pair.modRevision() > knownRevision) {
                 taker.accept(pair);
@@ -249,7 +228,7 @@ final class StateReader {
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
-                hasHistory() ? in.readLong() : 0,
-                version > StateWriter.WITHOUT_PLACES ? in.readInt() : 0);
+                in.readLong(),
+                in.readInt());
     }
 }

@@ -48,18 +48,8 @@ import java.util.List;
 ///
 /// Numbers are big-endian; names, keys and values have their length, u32, in front. So each pair is
 /// written once, and reading it back is doing it all again.
-///
-/// Version 5 has no version of the group, and is written until there is one. Older versions are
-/// still read, but no longer written. Version 4 has no quota and no places.
-/// Version 3 has no users. Version 2 has no leases. Version 1 has no history, only the latest
-/// pairs, with their number (u64) before them.
 final class StateWriter {
     static final int VERSION = 6;
-    static final int WITHOUT_GROUP_VERSION = 5;
-    static final int WITHOUT_PLACES = 4;
-    static final int WITHOUT_USERS = 3;
-    static final int WITHOUT_LEASES = 2;
-    static final int WITHOUT_HISTORY = 1;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -87,16 +77,12 @@ final class StateWriter {
     }
 
     void header(StateHeader header) throws IOException {
-        var groupVersion = header.groupVersion();
-        // Members with an older program can still read it until the group has a version.
-        data.writeInt(groupVersion == 0 ? WITHOUT_GROUP_VERSION : VERSION);
+        data.writeInt(VERSION);
         data.writeLong(header.revisions().last());
         data.writeLong(header.revisions().compacted());
         data.writeLong(header.revisions().changesFrom());
-        if (groupVersion > 0) {
-            data.writeInt(groupVersion);
-            data.writeBoolean(header.refusesPuts());
-        }
+        data.writeInt(header.groupVersion());
+        data.writeBoolean(header.refusesPuts());
         data.writeLong(header.quota());
         data.writeInt(header.sessions().size());
         for (var owner : header.sessions()) {

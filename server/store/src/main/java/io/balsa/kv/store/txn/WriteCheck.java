@@ -27,13 +27,7 @@ import java.util.stream.Stream;
 ///
 /// @param isLive does the lease with this id exist?
 /// @param readWeight see [WriteExecution]
-/// @param hasHistory see [WriteExecution]
-public record WriteCheck(
-        ReadView view,
-        LongPredicate isLive,
-        WorkLimits limits,
-        int readWeight,
-        boolean hasHistory) {
+public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, int readWeight) {
 
     /// Why a command would be refused, or null.
     public @Nullable Problem problem(Operation command) {
@@ -121,8 +115,8 @@ public record WriteCheck(
         return switch (operation) {
             case Put put when writes -> firstOf(keyProblem(put), leaseProblem(put));
             case Put put -> firstOf(leaseProblem(put), keyProblem(put));
-            case RangeQuery query when hasHistory -> view.problemInTxn(query);
-            case RangeQuery query -> problemWithoutHistory(query.revision(), writes);
+            case RangeQuery query -> view.problemInTxn(query);
+
             case DeleteRange _, Txn _ -> null;
         };
     }
@@ -143,19 +137,12 @@ public record WriteCheck(
                 : null;
     }
 
-    private @Nullable Problem problemWithoutHistory(long revision, boolean writes) {
-        if (revision > view.revision()) {
-            return Problem.FUTURE_REVISION;
-        }
-        return revision > 0 && (revision < view.revision() || writes) ? Problem.COMPACTED : null;
-    }
-
     /// Counts the largest possible cost of an operation. All members count the same, also those
     /// that will not compute the answer.
     private void reserve(Operation operation, WorkBudget budget) {
         var latest = view.latest();
         switch (operation) {
-            case RangeQuery query when hasHistory && query.revision() > 0 -> {
+            case RangeQuery query when query.revision() > 0 -> {
                 // Also for the present revision: the transaction may write before it reads.
                 var past = new PastPairs(latest, view.history(), query.revision(), budget);
                 RangeExecution.reserve(past, query, readWeight, budget);

@@ -27,12 +27,10 @@ public final class WriteExecution {
     private final WriteCheck check;
 
     /// @param readWeight what a key that is read counts: more where every member makes the answer
-    /// @param hasHistory false for commands that are older than the history, which must have the
-    ///   same result as then
-    public WriteExecution(MvccStore store, WorkLimits limits, int readWeight, boolean hasHistory) {
+    public WriteExecution(MvccStore store, WorkLimits limits, int readWeight) {
         this.store = store;
         this.before = store.revision();
-        this.check = new WriteCheck(store.now(), this::isLive, limits, readWeight, hasHistory);
+        this.check = new WriteCheck(store.now(), this::isLive, limits, readWeight);
     }
 
     /// The caller must commit the changes.

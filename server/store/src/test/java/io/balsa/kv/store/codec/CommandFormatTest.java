@@ -142,6 +142,8 @@ class CommandFormatTest {
     void aCommandOfAnotherVersionIsCalledUnknown() {
         assertThatThrownBy(() -> read("030100026b0276"))
                 .hasMessage(Problem.UNKNOWN_FORMAT.message());
+        assertThatThrownBy(() -> read("010100026b0276"))
+                .hasMessage(Problem.UNKNOWN_FORMAT.message());
     }
 
     @Test
@@ -157,7 +159,6 @@ class CommandFormatTest {
                         "0201020 26b0276".replace(" ", ""), // a value that should not be there
                         "020100016b0276", // a length below zero
                         "020600026b0276", // an unknown kind
-                        "0105d804", // a compaction from before there was a history
                         "028501027302000102", // a compaction in a session
                         "020400026b0276", // a query, which is no command
                         "02810202730200000100026b0276", // a seen revision 0

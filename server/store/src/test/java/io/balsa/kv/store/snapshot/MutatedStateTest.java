@@ -9,7 +9,6 @@ import io.balsa.kv.store.LoggedStore;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.GrantLease;
-import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.SessionSerial;
@@ -35,7 +34,7 @@ class MutatedStateTest {
 
     private static byte[] snapshot() throws IOException {
         var store = new LoggedStore();
-        store.apply(CommandFormat.encode(new RaiseVersion(KvStore.VERSION)));
+
         for (var i = 0; i < 50; i++) {
             store.put("key-" + i, "value");
         }

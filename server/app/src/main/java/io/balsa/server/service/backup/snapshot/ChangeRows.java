@@ -76,7 +76,7 @@ final class ChangeRows implements Closeable {
     }
 
     private void pass(KeyValue pair, Taker taker) {
-        // Pairs of snapshots from before there were places have them all at 0.
+        // Deletions carry no sub-revision, so they follow the previous change.
         place = pair.modRevision() == revision ? Math.max(place + 1, pair.place()) : pair.place();
         revision = pair.modRevision();
         var isDelete = pair.version() == 0;
