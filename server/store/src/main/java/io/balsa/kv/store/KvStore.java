@@ -346,7 +346,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         // Watches must not see the new changes with the old permissions.
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
-        version = header.groupVersion();
+        version = header.clusterVersion();
         quota = header.quota();
         refusesPuts = header.refusesPuts();
         sessions.restore(header.sessions());

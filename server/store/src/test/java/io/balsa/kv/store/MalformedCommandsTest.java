@@ -133,7 +133,7 @@ class MalformedCommandsTest {
                 : store.apply(ByteBuffer.wrap(bytes));
     }
 
-    /// The only command that must stop a member: see [GroupVersionTest].
+    /// The only command that must stop a member: see [ClusterVersionTest].
     private static boolean isOfNewerGroup(byte[] bytes) {
         try {
             var command = CommandReader.read(ByteBuffer.wrap(bytes));

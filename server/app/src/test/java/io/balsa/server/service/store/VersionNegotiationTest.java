@@ -27,13 +27,13 @@ class VersionNegotiationTest {
 
     private final KvStore store = KvStore.supporting(NEXT);
     private final Map<MemberId, OptionalInt> announced = new HashMap<>();
-    private final GroupVersion version =
-            new GroupVersion(
+    private final ClusterVersion version =
+            new ClusterVersion(
                     new LocalCluster(),
                     member -> announced.getOrDefault(member, OptionalInt.empty()));
     private long entries;
 
-    private final class LocalCluster implements GroupVersion.Cluster {
+    private final class LocalCluster implements ClusterVersion.Cluster {
         @Override
         public CompletableFuture<Integer> version() {
             return completedFuture(store.version());

@@ -9,10 +9,10 @@ import java.util.List;
 
 /// Everything that a snapshot holds beside pairs and changes. A delta holds all of it again.
 ///
-/// @param groupVersion the version that all members understand
+/// @param clusterVersion the version that all members understand
 public record StateHeader(
         Revisions revisions,
-        int groupVersion,
+        int clusterVersion,
         boolean refusesPuts,
         long quota,
         List<Sessions.Frozen> sessions,

@@ -63,11 +63,11 @@ final class StateReader {
         }
         var revisions = new Revisions(in.readLong(), in.readLong(), in.readLong());
         lastRevision = revisions.last();
-        var groupVersion = groupVersion();
+        var clusterVersion = clusterVersion();
         var refusesPuts = in.readBoolean();
         return new StateHeader(
                 revisions,
-                groupVersion,
+                clusterVersion,
                 refusesPuts,
                 in.readLong(),
                 sessions(),
@@ -96,16 +96,16 @@ final class StateReader {
     }
 
     /// @throws IOException when this program does not understand the version
-    private int groupVersion() throws IOException {
-        var groupVersion = in.readInt();
-        if (groupVersion < 1 || groupVersion > supportedVersion) {
+    private int clusterVersion() throws IOException {
+        var clusterVersion = in.readInt();
+        if (clusterVersion < 1 || clusterVersion > supportedVersion) {
             throw new IOException(
                     ("the snapshot is of a group that uses version %d of commands, and this"
                                     + " program understands version %d: install the version of"
                                     + " Balsa that the others have")
-                            .formatted(groupVersion, supportedVersion));
+                            .formatted(clusterVersion, supportedVersion));
         }
-        return groupVersion;
+        return clusterVersion;
     }
 
     private List<Sessions.Frozen> sessions() throws IOException {

@@ -13,7 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /// All members must behave identically during a rolling upgrade. `NEXT` is a made-up version.
-class GroupVersionTest {
+class ClusterVersionTest {
     private static final int NEXT = KvStore.VERSION + 1;
 
     private final LoggedStore current = new LoggedStore();

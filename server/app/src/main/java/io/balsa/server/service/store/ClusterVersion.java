@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 ///
 /// @param versions the version that a member announced; empty if this member has not connected to
 ///   it since startup
-public record GroupVersion(Cluster cluster, Function<MemberId, OptionalInt> versions) {
+public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> versions) {
     /// This member's access to the cluster.
     public interface Cluster {
         /// The cluster version in the local store.
@@ -35,8 +35,9 @@ public record GroupVersion(Cluster cluster, Function<MemberId, OptionalInt> vers
     }
 
     /// Negotiates for the cluster that replicates `store`.
-    public static GroupVersion of(ReplicatedStore store, Function<MemberId, OptionalInt> versions) {
-        return new GroupVersion(new RaftCluster(store), versions);
+    public static ClusterVersion of(
+            ReplicatedStore store, Function<MemberId, OptionalInt> versions) {
+        return new ClusterVersion(new RaftCluster(store), versions);
     }
 
     /// Raises the cluster version to `version` if it is lower. Fails unless all members support it.
