@@ -1,10 +1,8 @@
-package io.balsa.kv.store;
+package io.balsa.kv.store.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.command.Command.Remaining;
-import io.balsa.kv.store.lease.Lease;
-import io.balsa.kv.store.lease.LeaseClock;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
