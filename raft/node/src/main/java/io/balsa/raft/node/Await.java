@@ -7,7 +7,6 @@ import io.balsa.raft.node.loop.Inbox;
 import io.balsa.raft.node.loop.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
-import io.balsa.raft.node.read.ReadBarrier;
 import io.balsa.raft.node.read.StateWaits;
 import io.balsa.raft.node.runtime.Nanos;
 

@@ -3,7 +3,7 @@ package io.balsa.raft.node;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.ConcurrentUseCheck;
 import io.balsa.raft.log.ContractViolation;
-import io.balsa.raft.node.apply.PayloadChecksum;
+import io.balsa.raft.node.digest.PayloadChecksum;
 
 import org.jspecify.annotations.Nullable;
 

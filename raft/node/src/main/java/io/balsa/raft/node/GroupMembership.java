@@ -10,9 +10,9 @@ import io.balsa.raft.core.Role;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
+import io.balsa.raft.node.loop.CatchUpWait;
 import io.balsa.raft.node.loop.Inbox;
 import io.balsa.raft.node.loop.RunningMember;
-import io.balsa.raft.node.read.CatchUpWait;
 
 import org.jspecify.annotations.Nullable;
 

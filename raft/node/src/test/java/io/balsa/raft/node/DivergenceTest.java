@@ -16,7 +16,7 @@ import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.node.PeerMessage.AppliedDigest;
-import io.balsa.raft.node.apply.EntriesDigest;
+import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.runtime.ThreadRuntime;

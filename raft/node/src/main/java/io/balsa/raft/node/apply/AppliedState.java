@@ -12,6 +12,7 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 

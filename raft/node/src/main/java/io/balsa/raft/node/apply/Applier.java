@@ -16,6 +16,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
+import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;

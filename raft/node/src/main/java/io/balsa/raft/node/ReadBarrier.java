@@ -1,9 +1,5 @@
-package io.balsa.raft.node.read;
+package io.balsa.raft.node;
 
-import io.balsa.raft.node.Await;
-import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.runtime.Nanos;
 
 import org.jspecify.annotations.Nullable;

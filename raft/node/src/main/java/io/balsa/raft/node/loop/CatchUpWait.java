@@ -1,4 +1,4 @@
-package io.balsa.raft.node.read;
+package io.balsa.raft.node.loop;
 
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;

@@ -1,14 +1,10 @@
-package io.balsa.raft.node.read;
+package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.core.Role;
-import io.balsa.raft.node.LocalGroup;
-import io.balsa.raft.node.ManualRuntime;
-import io.balsa.raft.node.NodeLimits;
-import io.balsa.raft.node.RaftException;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.balsa.raft.node.apply;
+package io.balsa.raft.node.digest;
 
 import io.balsa.raft.log.Entry;
 
