@@ -76,6 +76,19 @@ class ModuleDependenciesTest {
         slices().matching("io.balsa.kv.(**)").should().beFreeOfCycles().check(store);
     }
 
+    /// The root package of the node holds the public types that all subpackages use. Its facade,
+    /// `RaftNode`, starts and calls the `loop` package; no other dependency may close a cycle.
+    @Test
+    void nodePackagesAreFreeOfCyclesExceptForTheFacade() {
+        var root = "io.balsa.raft.node";
+
+        slices().matching("io.balsa.raft.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAPackage(root), resideInAPackage(root + ".loop"))
+                .check(Classes.BALSA.that(resideInAPackage(root + "..")));
+    }
+
     private static List<String> packagesWithRooms() {
         var packages = Classes.packages();
         return packages.stream()

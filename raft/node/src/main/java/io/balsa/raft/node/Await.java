@@ -3,11 +3,9 @@ package io.balsa.raft.node;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Role;
-import io.balsa.raft.node.loop.Inbox;
 import io.balsa.raft.node.loop.QueueBudget;
 import io.balsa.raft.node.loop.RequestAdmission;
 import io.balsa.raft.node.loop.RunningMember;
-import io.balsa.raft.node.read.StateWaits;
 import io.balsa.raft.node.runtime.Nanos;
 
 import java.time.Duration;
@@ -139,7 +137,6 @@ public final class Await {
     public CompletableFuture<RaftState> until(
             String what, Predicate<RaftState> condition, Duration within) {
         var patience = Nanos.of(within);
-        var deadline = Nanos.after(runningMember.now(), patience);
         var answer = new CompletableFuture<RaftState>();
         var limit = waiting.add(1, 0);
         if (limit != null) {
@@ -147,11 +144,7 @@ public final class Await {
             return answer;
         }
         var _ = answer.whenComplete((_, _) -> waiting.remove(1, 0));
-        runningMember
-                .inbox()
-                .put(
-                        new Inbox.Item.AwaitState<>(
-                                new StateWaits.Wait(what, condition, patience, deadline, answer)));
+        runningMember.awaitState(what, condition, patience, answer);
         return answer;
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.raft.node;
 
 import io.balsa.raft.log.snapshot.SnapshotChain;
+import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +24,6 @@ public record MergePolicy(int deltasMax, long deltaBytesMax, long baseAgeNanosMa
     public MergePolicy {
         if (deltasMax <= 0 || deltaBytesMax <= 0 || baseAgeNanosMax <= 0) {
             throw new IllegalArgumentException("every bound of a merge policy is positive");
-        }
-    }
-
-    /// The reasons for a merge.
-    public enum Trigger {
-        CHAIN_LENGTH,
-        DELTA_BYTES,
-        CHECKPOINT_INTERVAL;
-
-        /// As in metrics and log lines: `chain_length`.
-        public String label() {
-            return name().toLowerCase(java.util.Locale.ROOT);
         }
     }
 

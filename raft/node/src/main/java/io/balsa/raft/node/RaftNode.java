@@ -120,23 +120,23 @@ public final class RaftNode<R> implements AutoCloseable {
     /// The members that have applied other entries than this one, or have another state. Empty if
     /// all is well. If a majority contradicts this member, it stops: see [#termination].
     public SortedSet<MemberId> divergedFrom() {
-        return runningMember.lanes().divergence().divergedFrom();
+        return runningMember.divergedFrom();
     }
 
     /// The counters of this member since its start.
     public RaftCounters counters() {
-        return runningMember.metrics().counterRecorder().counters();
+        return runningMember.counters();
     }
 
     /// The times that entries took from stage to stage while this member led. Measured only while
     /// [RuntimeSwitches#stages] is on.
     public Map<EntryStage, Histogram> stages() {
-        return runningMember.metrics().stages().histograms();
+        return runningMember.stages();
     }
 
     /// The times of writes to the log.
     public Histogram diskWrites() {
-        return runningMember.metrics().diskWrites();
+        return runningMember.diskWrites();
     }
 
     /// Waits for a state of this member.
@@ -151,27 +151,27 @@ public final class RaftNode<R> implements AutoCloseable {
     /// or many changes, intermediate states are skipped, but never the latest. The member does not
     /// wait for listeners. Exceptions are logged.
     public Subscription watch(Consumer<RaftState> listener) {
-        return runningMember.listeners().add(listener);
+        return runningMember.watch(listener);
     }
 
     /// Passes the state to `listener`, now and whenever the group changes: its leader, term or
     /// membership, or the followers of this leader. Unlike [#watch], this costs nothing for each
     /// entry. Called on the lane of all listeners.
     public Subscription watchGroup(Consumer<RaftState> listener) {
-        return runningMember.listeners().addForGroup(listener);
+        return runningMember.watchGroup(listener);
     }
 
     /// Tells `listener` when this member starts and stops leading, on the lane of all listeners
     /// (see [#watch]). If the member is closed while it leads, the last call comes on the closing
     /// thread.
     public Subscription onLeadership(LeadershipListener listener) {
-        return runningMember.listeners().add(listener);
+        return runningMember.onLeadership(listener);
     }
 
     /// Passes the state to `listener` whenever the group has another leader, or none, as far as
     /// this member knows. Called on the lane of all listeners (see [#watch]).
     public Subscription onLeaderChange(Consumer<RaftState> listener) {
-        return runningMember.listeners().addForLeader(listener);
+        return runningMember.onLeaderChange(listener);
     }
 
     // ---- Administration ----

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /// Waits until everything is applied that the group had committed: repeats a linearizable read
 /// until a leader confirms it (Raft thesis §6.4).
-public final class ReadBarrier {
+final class ReadBarrier {
     private final Await await;
     private final RaftSetup<?> setup;
     private final Function<Duration, CompletableFuture<RaftState>> read;
@@ -18,7 +18,7 @@ public final class ReadBarrier {
 
     /// @param read runs a linearizable read of the member's state, which is answered within the
     ///   given time
-    public ReadBarrier(
+    ReadBarrier(
             Await await,
             RaftSetup<?> setup,
             Function<Duration, CompletableFuture<RaftState>> read) {
@@ -27,7 +27,7 @@ public final class ReadBarrier {
         this.read = read;
     }
 
-    public CompletableFuture<RaftState> begin(Duration within) {
+    CompletableFuture<RaftState> begin(Duration within) {
         var patience = Nanos.of(within);
         var deadline = Nanos.after(now(), patience);
         var limit =

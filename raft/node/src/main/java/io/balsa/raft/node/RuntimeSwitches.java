@@ -33,7 +33,7 @@ public final class RuntimeSwitches {
     /// Does this member measure how long entries take from stage to stage ([RaftNode#stages])? Off
     /// at the start. Costs a little for each batch of entries, and nothing for each entry.
     public void stages(boolean isOn) {
-        runningMember.metrics().stages().set(isOn);
+        runningMember.measureStages(isOn);
     }
 
     private void set(Switches switches) {

@@ -56,7 +56,7 @@ public final class Trigger {
     /// progress. Completes with the last entry of the newest snapshot. Fails if the state machine
     /// takes no snapshots or the disk is full.
     public CompletableFuture<EntryId> snapshot() {
-        return runningMember.lanes().takeSnapshot();
+        return runningMember.takeSnapshot();
     }
 
     /// Purges the log up to `through`, inclusive, as far as a snapshot on disk contains it. Does

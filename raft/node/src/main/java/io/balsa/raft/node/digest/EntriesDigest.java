@@ -17,13 +17,13 @@ public final class EntriesDigest {
     private long value;
 
     /// The next entry is at `index`. Earlier ones are not known here.
-    void beginAt(long index) {
+    public void beginAt(long index) {
         firstIndex = index;
         value = 0;
     }
 
     /// Adds the next entry, with its payload as it is applied.
-    void add(Entry entry) {
+    public void add(Entry entry) {
         var index = entry.id().index();
         if (index % SPAN_ENTRIES == 1) {
             beginAt(index);
@@ -39,16 +39,16 @@ public final class EntriesDigest {
     }
 
     /// The first entry in the digest.
-    long firstIndex() {
+    public long firstIndex() {
         return firstIndex;
     }
 
-    long value() {
+    public long value() {
         return value;
     }
 
     /// Does a span end with the entry at `index`?
-    static boolean isEnd(long index) {
+    public static boolean isEnd(long index) {
         return index % SPAN_ENTRIES == 0;
     }
 }

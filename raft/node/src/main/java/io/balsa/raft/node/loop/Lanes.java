@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// @param link the way to the others
 /// @param snapshots null for a member that has no place for them
-public record Lanes<R>(
+record Lanes<R>(
         Transport.Link link,
         Applier<R> applier,
         DivergenceCheck divergence,
@@ -37,7 +37,7 @@ public record Lanes<R>(
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /// Takes a snapshot after any snapshot in progress. Completes with its last entry.
-    public CompletableFuture<EntryId> takeSnapshot() {
+    CompletableFuture<EntryId> takeSnapshot() {
         return snapshots == null
                 ? CompletableFuture.failedFuture(
                         new IllegalStateException("this member has no place for snapshots"))

@@ -2,22 +2,30 @@ package io.balsa.raft.node.loop;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.DivergedException;
+import io.balsa.raft.node.LeadershipListener;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.Subscription;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.DivergenceCheck;
 import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.metrics.EntryStage;
+import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.RaftCounter;
+import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.read.StateListeners;
+import io.balsa.raft.node.read.StateWaits;
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import io.balsa.raft.node.snapshot.SnapshotLanes;
 
@@ -27,9 +35,13 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The running parts of a member, behind [RaftNode]: its lanes, and its start and end.
 public final class RunningMember<R> {
@@ -115,12 +127,8 @@ public final class RunningMember<R> {
         return inbox;
     }
 
-    public NodeMetrics metrics() {
+    NodeMetrics metrics() {
         return metrics;
-    }
-
-    public Lanes<R> lanes() {
-        return lanes;
     }
 
     public long now() {
@@ -131,7 +139,58 @@ public final class RunningMember<R> {
         return loop.statePublisher().state();
     }
 
-    public StateListeners listeners() {
+    public SortedSet<MemberId> divergedFrom() {
+        return lanes.divergence().divergedFrom();
+    }
+
+    public RaftCounters counters() {
+        return metrics.counterRecorder().counters();
+    }
+
+    public Map<EntryStage, Histogram> stages() {
+        return metrics.stages().histograms();
+    }
+
+    public void measureStages(boolean isOn) {
+        metrics.stages().set(isOn);
+    }
+
+    public Histogram diskWrites() {
+        return metrics.diskWrites();
+    }
+
+    public CompletableFuture<EntryId> takeSnapshot() {
+        return lanes.takeSnapshot();
+    }
+
+    /// Completes `future` with the first state that meets `condition`, or fails it on timeout.
+    public void awaitState(
+            String what,
+            Predicate<RaftState> condition,
+            long timeoutNanos,
+            CompletableFuture<RaftState> future) {
+        var deadline = Nanos.after(now(), timeoutNanos);
+        var wait = new StateWaits.Wait(what, condition, timeoutNanos, deadline, future);
+        inbox.put(new Inbox.Item.AwaitState<>(wait));
+    }
+
+    public Subscription watch(Consumer<RaftState> listener) {
+        return listeners().add(listener);
+    }
+
+    public Subscription watchGroup(Consumer<RaftState> listener) {
+        return listeners().addForGroup(listener);
+    }
+
+    public Subscription onLeaderChange(Consumer<RaftState> listener) {
+        return listeners().addForLeader(listener);
+    }
+
+    public Subscription onLeadership(LeadershipListener listener) {
+        return listeners().add(listener);
+    }
+
+    private StateListeners listeners() {
         return loop.statePublisher().listeners();
     }
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.node.metrics;
 
-import io.balsa.raft.node.MergePolicy;
-
 import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
 
 /// An attempt to merge the deltas of the newest snapshot into a new base.
 ///
@@ -11,11 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param baseBytes the size of the new base; 0 if it failed
 /// @param failure why it failed; null if it succeeded
 public record SnapshotMerge(
-        MergePolicy.Trigger trigger,
-        int retries,
-        long nanos,
-        long baseBytes,
-        @Nullable Failure failure) {
+        Trigger trigger, int retries, long nanos, long baseBytes, @Nullable Failure failure) {
+
+    /// The reasons for a merge.
+    public enum Trigger {
+        CHAIN_LENGTH,
+        DELTA_BYTES,
+        CHECKPOINT_INTERVAL;
+
+        /// As in metrics and log lines: `chain_length`.
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /// Why a merge failed. The names are those in metrics and log lines.
     public enum Failure {

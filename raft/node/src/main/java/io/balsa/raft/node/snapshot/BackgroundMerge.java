@@ -93,7 +93,7 @@ final class BackgroundMerge {
         return dueAt;
     }
 
-    private void merge(MergePolicy.Trigger trigger, long begun) {
+    private void merge(SnapshotMerge.Trigger trigger, long begun) {
         try {
             var bytes = merge();
             baseWrittenAt = clock.getAsLong();
@@ -127,7 +127,7 @@ final class BackgroundMerge {
         }
     }
 
-    private void onFailure(MergePolicy.Trigger trigger, long begun, Exception reason) {
+    private void onFailure(SnapshotMerge.Trigger trigger, long begun, Exception reason) {
         var failure = kind(reason);
         var isLast = failures + 1 == TRIES_MAX;
         LOG.atWarn()

@@ -23,10 +23,10 @@ import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.MergePolicy;
-import io.balsa.raft.node.MergePolicy.Trigger;
 import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
+import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,9 +1,9 @@
 package io.balsa.server.telemetry.metrics;
 
 import io.balsa.raft.log.snapshot.SnapshotChain;
-import io.balsa.raft.node.MergePolicy.Trigger;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.node.metrics.SnapshotMerge.Failure;
+import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
