@@ -94,7 +94,10 @@ class HandshakeRefusalTest {
     @Test
     void refusesAProtocolThatItDoesNotKnow() {
         expectRefusal(
-                helloOfTwo().setProtocol(2), "version 2", "version 1", "that follow each other");
+                helloOfTwo().setProtocol(2).setOldestProtocol(2),
+                "version 2",
+                "version 1",
+                "that follow each other");
     }
 
     /// Otherwise a group could not be upgraded while it serves.

@@ -61,6 +61,7 @@ final class RawGrpcCall extends ClientCall.Listener<byte[]> implements AutoClose
     static Hello.Builder hello(Identity from, MemberId to) {
         return Hello.newBuilder()
                 .setProtocol(1)
+                .setOldestProtocol(1)
                 .setCluster(from.cluster())
                 .setFrom(from.member().value())
                 .setTo(to.value())

@@ -264,6 +264,7 @@ class HttpRequestsTest {
     private static Hello.Builder hello() {
         return Hello.newBuilder()
                 .setProtocol(1)
+                .setOldestProtocol(1)
                 .setCluster(HttpNetwork.CLUSTER)
                 .setFrom(2)
                 .setTo(1)

@@ -87,7 +87,7 @@ record Handshake(
     /// @param dialled the member that this side called; null if this side was called
     @Nullable String objection(Hello hello, @Nullable MemberId dialled) {
         var newest = hello.getProtocol();
-        var oldest = hello.getOldestProtocol() == 0 ? newest : hello.getOldestProtocol();
+        var oldest = hello.getOldestProtocol();
         if (newest < OLDEST_PROTOCOL || oldest > PROTOCOL) {
             return ("protocol version %d was offered, %s speaks version %d: install versions of"
                             + " Balsa that follow each other")

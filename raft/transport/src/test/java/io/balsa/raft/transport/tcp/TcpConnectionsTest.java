@@ -243,6 +243,7 @@ class TcpConnectionsTest {
                 .setHello(
                         Hello.newBuilder()
                                 .setProtocol(1)
+                                .setOldestProtocol(1)
                                 .setCluster(TcpNetwork.CLUSTER)
                                 .setFrom(from.value())
                                 .setTo(ONE.value())
