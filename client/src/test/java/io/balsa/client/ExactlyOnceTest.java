@@ -12,8 +12,8 @@ import io.balsa.client.call.CallRequest.Target;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
-import io.balsa.wire.v1.Once;
 import io.balsa.wire.v1.Put;
 
 import org.junit.jupiter.api.Test;
@@ -135,11 +135,11 @@ class ExactlyOnceTest {
                         .setPrevious(true);
         for (var serial = 0; serial < 70; serial++) {
             var once =
-                    Once.newBuilder()
+                    IdempotencyKey.newBuilder()
                             .setClientId(copyFromUtf8("another"))
                             .setSerial(serial)
                             .setOpens(true);
-            send(client, ExecuteRequest.newBuilder().setPut(put).setOnce(once).build())
+            send(client, ExecuteRequest.newBuilder().setPut(put).setIdempotencyKey(once).build())
                     .get(60, TimeUnit.SECONDS);
         }
     }

@@ -10,8 +10,8 @@ import io.balsa.wire.v1.ErrorDetail;
 import io.balsa.wire.v1.ErrorDetail.Reason;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
-import io.balsa.wire.v1.Once;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -45,17 +45,18 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     private final Queue<Step> script = new ConcurrentLinkedQueue<>();
     private final Server server;
 
-    private static final Metadata.Key<Once> ONCE =
+    private static final Metadata.Key<IdempotencyKey> ONCE =
             Metadata.Key.of(
-                    "balsa-once-bin", ProtoUtils.metadataMarshaller(Once.getDefaultInstance()));
+                    "balsa-once-bin",
+                    ProtoUtils.metadataMarshaller(IdempotencyKey.getDefaultInstance()));
 
-    private static final Context.Key<Once> NUMBER =
-            Context.keyWithDefault("once", Once.getDefaultInstance());
+    private static final Context.Key<IdempotencyKey> NUMBER =
+            Context.keyWithDefault("once", IdempotencyKey.getDefaultInstance());
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
 
     /// @param once the number of a write; the default message if it has none
-    record Request(Object message, Once once) {}
+    record Request(Object message, IdempotencyKey once) {}
 
     ScriptedMember() throws IOException {
         server =
@@ -110,7 +111,7 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     private final class Sessions extends KVServiceGrpc.KVServiceImplBase {
         @Override
         public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
-            requests.add(new Request(request, request.getOnce()));
+            requests.add(new Request(request, request.getIdempotencyKey()));
             answer(client, ExecuteResponse.newBuilder().setRevision(7).build());
         }
     }

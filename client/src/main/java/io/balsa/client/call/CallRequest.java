@@ -1,7 +1,7 @@
 package io.balsa.client.call;
 
 import io.balsa.client.Endpoint;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.MethodDescriptor;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public record CallRequest<Q, A>(
         Q message,
         Target target,
         Repeat repeat,
-        @Nullable Once once) {
+        @Nullable IdempotencyKey once) {
     /// A request without a number.
     public CallRequest(MethodDescriptor<Q, A> method, Q message, Target target, Repeat repeat) {
         this(method, message, target, repeat, null);

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 
 import java.security.SecureRandom;
 import java.util.TreeSet;
@@ -42,7 +42,7 @@ final class Session {
     }
 
     /// Opens the session with a command that changes nothing.
-    Once opening() {
+    IdempotencyKey opening() {
         return begin().toBuilder().setOpens(true).build();
     }
 
@@ -55,13 +55,13 @@ final class Session {
     /// The next number. It is in progress until [#end].
     ///
     /// @throws CallFailure if too many writes are in progress
-    synchronized Once begin() {
+    synchronized IdempotencyKey begin() {
         if (!unanswered.isEmpty() && next - unanswered.first() >= unansweredMax) {
             throw full(unansweredMax);
         }
         var serial = next++;
         unanswered.add(serial);
-        return Once.newBuilder()
+        return IdempotencyKey.newBuilder()
                 .setClientId(name)
                 .setSerial(serial)
                 .setAnsweredBelow(unanswered.first())
@@ -79,7 +79,7 @@ final class Session {
     }
 
     /// The answer to this write is no longer needed.
-    synchronized void end(Once once) {
+    synchronized void end(IdempotencyKey once) {
         unanswered.remove(once.getSerial());
     }
 }

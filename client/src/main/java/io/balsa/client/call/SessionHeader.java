@@ -1,6 +1,6 @@
 package io.balsa.client.call;
 
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.protobuf.ProtoUtils;
@@ -8,16 +8,17 @@ import io.grpc.stub.MetadataUtils;
 
 /// Numbers a write of etcd's services, in a header that members of etcd ignore.
 final class SessionHeader {
-    private static final Metadata.Key<Once> ONCE =
+    private static final Metadata.Key<IdempotencyKey> ONCE =
             Metadata.Key.of(
-                    "balsa-once-bin", ProtoUtils.metadataMarshaller(Once.getDefaultInstance()));
+                    "balsa-once-bin",
+                    ProtoUtils.metadataMarshaller(IdempotencyKey.getDefaultInstance()));
 
     private SessionHeader() {}
 
     /// Adds the header to a call.
     ///
     /// @param isFirstAttempt was the write never sent before?
-    static ClientInterceptor of(Once once, boolean isFirstAttempt) {
+    static ClientInterceptor of(IdempotencyKey once, boolean isFirstAttempt) {
         var headers = new Metadata();
         headers.put(ONCE, once.toBuilder().setFirstAttempt(isFirstAttempt).build());
         return MetadataUtils.newAttachHeadersInterceptor(headers);

@@ -51,9 +51,9 @@ import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GrantLeaseRequest;
 import io.balsa.wire.v1.GrantLeaseResponse;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.LeaseServiceGrpc;
-import io.balsa.wire.v1.Once;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 
@@ -74,7 +74,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
     ///
     /// @param once the number of a write in its session
     CompletableFuture<Object> answer(
-            MethodDescriptor<?, ?> method, Object request, @Nullable Once once) {
+            MethodDescriptor<?, ?> method, Object request, @Nullable IdempotencyKey once) {
         if (method.equals(KVGrpc.getTxnMethod())) {
             return txn((TxnRequest) request, once).thenApply(result -> txn((TxnResult) result));
         } else if (method.equals(KVGrpc.getRangeMethod())) {
@@ -87,7 +87,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
             return propose(execute(new Operation.DeleteRange(key, false), once))
                     .thenApply(_ -> DeleteRangeResponse.getDefaultInstance());
         } else if (method.equals(KVServiceGrpc.getExecuteMethod())) {
-            var opening = ((ExecuteRequest) request).getOnce();
+            var opening = ((ExecuteRequest) request).getIdempotencyKey();
             var nothing = new Operation.Txn(List.of(), List.of(), List.of());
             return propose(execute(nothing, opening))
                     .thenApply(_ -> ExecuteResponse.getDefaultInstance());
@@ -143,7 +143,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
         return ((LeaseResult) result).ttlMillis().getFirst();
     }
 
-    private CompletableFuture<KvResult> txn(TxnRequest request, @Nullable Once once) {
+    private CompletableFuture<KvResult> txn(TxnRequest request, @Nullable IdempotencyKey once) {
         var steps = request.getSuccessList().stream().map(MemberApi::operation).toList();
         var conditions =
                 request.getCompareList().stream()
@@ -157,7 +157,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                 : propose(execute(txn, ignoresSession ? null : once));
     }
 
-    private static Command execute(Operation operation, @Nullable Once once) {
+    private static Command execute(Operation operation, @Nullable IdempotencyKey once) {
         var serial =
                 once == null
                         ? null

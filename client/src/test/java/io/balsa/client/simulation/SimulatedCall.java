@@ -6,7 +6,7 @@ import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionException;
 
 /// A call of a client at a member. Messages take time, and arrive in order or not at all.
 final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
-    private static final Metadata.Key<Once> ONCE =
+    private static final Metadata.Key<IdempotencyKey> ONCE =
             Metadata.Key.of(
-                    "balsa-once-bin", ProtoUtils.metadataMarshaller(Once.getDefaultInstance()));
+                    "balsa-once-bin",
+                    ProtoUtils.metadataMarshaller(IdempotencyKey.getDefaultInstance()));
 
     private static final long MILLISECOND = 1_000_000;
 
@@ -38,7 +39,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private final @Nullable MemberApi member;
     private final long breaksAt;
     private @Nullable Listener<A> listener;
-    private @Nullable Once once;
+    private @Nullable IdempotencyKey once;
     private boolean isClosed;
     private boolean isAskedForProgress;
     private long lastArrival;

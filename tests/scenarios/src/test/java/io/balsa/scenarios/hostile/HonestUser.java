@@ -13,7 +13,7 @@ import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LockGrpc;
 import io.balsa.wire.etcd.LockRequest;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -181,7 +181,7 @@ final class HonestUser implements AutoCloseable {
         }
     }
 
-    private void putOnce(int number, String key, Once once) {
+    private void putOnce(int number, String key, IdempotencyKey once) {
         KVGrpc.newBlockingStub(Rpc.withOnce(member(number), once))
                 .withDeadlineAfter(TIMEOUT_SECONDS, SECONDS)
                 .put(Dataset.put(key, "v"));

@@ -2,7 +2,7 @@ package io.balsa.scenarios.hostile;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
@@ -38,13 +38,13 @@ final class Rpc {
     }
 
     /// Makes the writes on a channel idempotent.
-    static Channel withOnce(Channel channel, Once once) {
+    static Channel withOnce(Channel channel, IdempotencyKey once) {
         return withHeader(channel, ONCE, once.toByteArray());
     }
 
     /// The first attempt of the first write of a new session.
-    static Once newSession() {
-        return Once.newBuilder()
+    static IdempotencyKey newSession() {
+        return IdempotencyKey.newBuilder()
                 .setClientId(bytes(UUID.randomUUID().toString()))
                 .setOpens(true)
                 .setFirstAttempt(true)

@@ -6,7 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.store.WriteNumber;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -14,7 +14,8 @@ import io.grpc.StatusException;
 import org.jspecify.annotations.Nullable;
 
 /// Lets clients number the writes of etcd's key-value service in the header `balsa-once-bin`, which
-/// contains a message [Once]. A write with a number is applied once, however often it is sent.
+/// contains a message [IdempotencyKey]. A write with a number is applied once, however often it is
+/// sent.
 public final class SessionHeader {
     private static final Metadata.Key<byte[]> HEADER =
             Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER);
@@ -27,7 +28,9 @@ public final class SessionHeader {
         try {
             return once == null
                     ? null
-                    : number(DiscardUnknownFieldsParser.wrap(Once.parser()).parseFrom(once));
+                    : number(
+                            DiscardUnknownFieldsParser.wrap(IdempotencyKey.parser())
+                                    .parseFrom(once));
         } catch (InvalidProtocolBufferException malformed) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("balsa: the header balsa-once-bin contains no message Once")
@@ -35,7 +38,7 @@ public final class SessionHeader {
         }
     }
 
-    public static WriteNumber number(Once once) {
+    public static WriteNumber number(IdempotencyKey once) {
         var serial =
                 new SessionSerial(
                         ByteStrings.bytes(once.getClientId()),

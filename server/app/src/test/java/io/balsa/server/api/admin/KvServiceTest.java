@@ -13,8 +13,8 @@ import io.balsa.wire.v1.ErrorDetail;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.Get;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.balsa.wire.v1.KVServiceGrpc;
-import io.balsa.wire.v1.Once;
 import io.balsa.wire.v1.Put;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -57,17 +57,22 @@ class KvServiceTest {
     void appliesAWriteOfOneClientAndSerialOnce() throws Exception {
         var servers = members.three();
         servers.forEach(TestMembers::awaitLeader);
-        var once = Once.newBuilder().setClientId(copyFromUtf8("me")).setSerial(7).setOpens(true);
-        var request = put("a", "1").toBuilder().setOnce(once).build();
+        var once =
+                IdempotencyKey.newBuilder()
+                        .setClientId(copyFromUtf8("me"))
+                        .setSerial(7)
+                        .setOpens(true);
+        var request = put("a", "1").toBuilder().setIdempotencyKey(once).build();
 
         var first = execute(servers.get(0), request);
-        var other = execute(servers.get(1), request.toBuilder().setOnce(once).build());
+        var other = execute(servers.get(1), request.toBuilder().setIdempotencyKey(once).build());
 
         assertThat(other.getRevision()).isEqualTo(first.getRevision());
         assertThat(other.getPut().hasPrevious()).isFalse();
         var unknown =
                 put("a", "2").toBuilder()
-                        .setOnce(once.clone().setClientId(copyFromUtf8("new")).setOpens(false))
+                        .setIdempotencyKey(
+                                once.clone().setClientId(copyFromUtf8("new")).setOpens(false))
                         .build();
         var failure = failure(servers.get(2), unknown);
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
@@ -91,7 +96,7 @@ class KvServiceTest {
     @Test
     void refusesWhatMakesNoSense() throws Exception {
         var server = members.alone(Map.of("limits.key_bytes_max", "10"));
-        var once = Once.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
+        var once = IdempotencyKey.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
 
         refuses(server, ExecuteRequest.getDefaultInstance(), "no command");
         refuses(server, put("", "1"), "key is not provided");
@@ -101,7 +106,7 @@ class KvServiceTest {
                 "request is too large: a key has 11 bytes, limits.key_bytes_max is 10");
         refuses(
                 server,
-                get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setOnce(once).build(),
+                get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),
                 "a read has no place in a session");
     }
 

@@ -24,7 +24,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.SnapshotRequest;
 import io.balsa.wire.etcd.StatusRequest;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -95,7 +95,11 @@ class EtcdAuthTest {
         try (var client = client(List.of(server))) {
             addUsers(client);
         }
-        var once = Once.newBuilder().setClientId(copyFromUtf8("s")).setSerial(1).setOpens(true);
+        var once =
+                IdempotencyKey.newBuilder()
+                        .setClientId(copyFromUtf8("s"))
+                        .setSerial(1)
+                        .setOpens(true);
         for (var who : Map.of("root", "secret", "ann", "word").entrySet()) {
             var header = new Metadata();
             header.put(

@@ -21,7 +21,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
-import io.balsa.wire.v1.Once;
+import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
@@ -105,7 +105,7 @@ class RefusedRequestsTest {
 
     private static KVBlockingStub numbered(Channel channel, long serial, boolean isFirstAttempt) {
         var once =
-                Once.newBuilder()
+                IdempotencyKey.newBuilder()
                         .setClientId(copyFromUtf8("session"))
                         .setSerial(serial)
                         .setOpens(serial == 0)
