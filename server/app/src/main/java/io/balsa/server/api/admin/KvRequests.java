@@ -63,7 +63,9 @@ final class KvRequests {
     }
 
     static @Nullable WriteNumber once(ExecuteRequest request) {
-        return request.hasOnce() ? SessionHeader.number(request.getOnce()) : null;
+        return request.hasIdempotencyKey()
+                ? SessionHeader.number(request.getIdempotencyKey())
+                : null;
     }
 
     static Consistency consistency(ExecuteRequest request) {

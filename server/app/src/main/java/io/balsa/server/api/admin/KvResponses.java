@@ -12,7 +12,6 @@ import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GetResult;
 import io.balsa.wire.v1.HistoryResult;
 import io.balsa.wire.v1.OpenSessionResult;
-import io.balsa.wire.v1.Pair;
 
 import java.util.List;
 
@@ -53,7 +52,7 @@ final class KvResponses {
 
     private static GetResult get(RangeResult result) {
         var answer = GetResult.newBuilder();
-        result.pairs().stream().findFirst().ifPresent(found -> answer.setPair(pair(found)));
+        result.pairs().stream().findFirst().ifPresent(found -> answer.setKv(pair(found)));
         return answer.build();
     }
 
@@ -64,12 +63,12 @@ final class KvResponses {
                 .build();
     }
 
-    private static List<Pair> pairs(List<KeyValue> pairs) {
+    private static List<io.balsa.wire.v1.KeyValue> pairs(List<KeyValue> pairs) {
         return pairs.stream().map(KvResponses::pair).toList();
     }
 
-    private static Pair pair(KeyValue pair) {
-        return Pair.newBuilder()
+    private static io.balsa.wire.v1.KeyValue pair(KeyValue pair) {
+        return io.balsa.wire.v1.KeyValue.newBuilder()
                 .setKey(string(pair.key()))
                 .setValue(string(pair.value()))
                 .setCreateRevision(pair.createRevision())

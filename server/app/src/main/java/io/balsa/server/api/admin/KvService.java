@@ -52,7 +52,7 @@ public record KvService(StoreRequests requests, V1Errors errors) {
     }
 
     private static void refuseOnce(ExecuteRequest request) {
-        if (request.hasOnce()) {
+        if (request.hasIdempotencyKey()) {
             throw new IllegalArgumentException("a read has no place in a session: leave once out");
         }
     }

@@ -44,12 +44,12 @@ class KvServiceTest {
         assertThat(first.getMemberId()).isEqualTo(1);
         assertThat(first.getTerm()).isEqualTo(server.state().term());
         assertThat(second.getPut().getPrevious().getValue().toStringUtf8()).isEqualTo("1");
-        assertThat(got.getGet().getPair().getValue().toStringUtf8()).isEqualTo("2");
-        assertThat(got.getGet().getPair().getVersion()).isEqualTo(2);
-        assertThat(got.getGet().getPair().getModRevision()).isEqualTo(second.getRevision());
+        assertThat(got.getGet().getKv().getValue().toStringUtf8()).isEqualTo("2");
+        assertThat(got.getGet().getKv().getVersion()).isEqualTo(2);
+        assertThat(got.getGet().getKv().getModRevision()).isEqualTo(second.getRevision());
         assertThat(deleted.getDelete().getDeleted()).isEqualTo(1);
         assertThat(again.getDelete().getDeleted()).isZero();
-        assertThat(execute(server, get("a", Consistency.CONSISTENCY_LOCAL)).getGet().hasPair())
+        assertThat(execute(server, get("a", Consistency.CONSISTENCY_LOCAL)).getGet().hasKv())
                 .isFalse();
     }
 
@@ -87,7 +87,7 @@ class KvServiceTest {
             execute(writer, put(key, "1"));
             for (var reader : servers) {
                 var got = execute(reader, get(key, Consistency.CONSISTENCY_FOLLOWER));
-                assertThat(got.getGet().getPair().getValue().toStringUtf8()).isEqualTo("1");
+                assertThat(got.getGet().getKv().getValue().toStringUtf8()).isEqualTo("1");
                 assertThat(got.getMemberId()).isEqualTo(reader.state().member().value());
             }
         }

@@ -152,7 +152,7 @@ class LeaseServiceTest {
     private long leaseOfKey(Server server) {
         var get = Get.newBuilder().setKey(copyFromUtf8("k"));
         var got = execute(server, ExecuteRequest.newBuilder().setGet(get)).getGet();
-        return got.hasPair() ? got.getPair().getLease() : -1;
+        return got.hasKv() ? got.getKv().getLease() : -1;
     }
 
     private ExecuteResponse execute(Server server, ExecuteRequest.Builder request) {
