@@ -35,7 +35,7 @@ class AdminTest {
         var servers = group.threeOfNoGroup();
         var first = LiveGroup.endpointOf(servers.getFirst());
         var admin = group.client(servers.reversed()).admin();
-        assertThat(admin.status(first).getRole()).isEqualTo(Role.ROLE_STRANGER);
+        assertThat(admin.status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
 
         admin.init(first, List.of());
         for (var id : List.of(2L, 3L)) {

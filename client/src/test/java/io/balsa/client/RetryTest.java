@@ -44,7 +44,7 @@ class RetryTest {
         assertThat(member.requests)
                 .extracting(request -> request.once().getSerial())
                 .containsExactly(0L, 1L, 2L);
-        assertThat(member.requests.get(2).once().getAnsweredBelow()).isEqualTo(2);
+        assertThat(member.requests.get(2).once().getAcknowledgedBelow()).isEqualTo(2);
         assertThat(member.requests)
                 .extracting(request -> request.once().getClientId())
                 .containsOnly(opening.once().getClientId());

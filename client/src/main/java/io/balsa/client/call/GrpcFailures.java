@@ -118,7 +118,7 @@ public final class GrpcFailures {
             case REASON_TIMED_OUT -> FailureReason.TIMED_OUT;
             case REASON_STOPPED -> FailureReason.STOPPED;
             case REASON_SESSION_LOST -> FailureReason.SESSION_LOST;
-            case REASON_CHANGE_REFUSED -> FailureReason.CHANGE_REJECTED;
+            case REASON_CHANGE_REJECTED -> FailureReason.CHANGE_REJECTED;
             case REASON_ALREADY_INITIALIZED -> FailureReason.ALREADY_INITIALIZED;
             case REASON_UNSPECIFIED, UNRECOGNIZED -> reason(status);
         };

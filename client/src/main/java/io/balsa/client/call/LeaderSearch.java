@@ -99,7 +99,7 @@ final class LeaderSearch {
     /// Does the member belong to no group?
     private static boolean isOutside(MemberStatus status) {
         return !status.hasLeader()
-                && (status.getRole() == Role.ROLE_STRANGER
+                && (status.getRole() == Role.ROLE_NOT_A_MEMBER
                         || status.getRole() == Role.ROLE_REMOVED);
     }
 

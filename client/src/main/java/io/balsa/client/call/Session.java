@@ -64,7 +64,7 @@ final class Session {
         return IdempotencyKey.newBuilder()
                 .setClientId(name)
                 .setSerial(serial)
-                .setAnsweredBelow(unanswered.first())
+                .setAcknowledgedBelow(unanswered.first())
                 .setSeenRevision(seenRevision)
                 .build();
     }

@@ -165,7 +165,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                                 bytes(once.getClientId()),
                                 once.getSerial(),
                                 once.getOpens(),
-                                once.getAnsweredBelow(),
+                                once.getAcknowledgedBelow(),
                                 once.getSeenRevision());
         return new Execute(operation, serial, WorkLimits.DEFAULT);
     }

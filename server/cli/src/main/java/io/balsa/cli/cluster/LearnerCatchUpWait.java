@@ -89,7 +89,7 @@ final class LearnerCatchUpWait {
     /// Has the follower answered anything that was sent after the wait began?
     private boolean isHeard(Follower follower) {
         var waited = NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-        return follower.hasHeardMsAgo() && follower.getHeardMsAgo() < waited;
+        return follower.hasLastContactMsAgo() && follower.getLastContactMsAgo() < waited;
     }
 
     private void onFollower(Member member) {

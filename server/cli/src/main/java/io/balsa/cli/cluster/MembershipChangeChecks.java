@@ -56,7 +56,7 @@ final class MembershipChangeChecks {
         return members(clusterStatus).stream()
                 .allMatch(member ->
                         clusterStatus.isLeader(member.getAddress().getId())
-                                || member.getFollower().hasHeardMsAgo());
+                                || member.getFollower().hasLastContactMsAgo());
     }
 
     /// The members as the leader knows them; none if it has not answered.
@@ -123,6 +123,7 @@ final class MembershipChangeChecks {
     private static boolean isUp(ClusterStatus clusterStatus, Member member) {
         var follower = member.getFollower();
         return clusterStatus.isLeader(member.getAddress().getId())
-                || (follower.hasHeardMsAgo() && follower.getHeardMsAgo() < SILENCE_MILLIS_MAX);
+                || (follower.hasLastContactMsAgo()
+                        && follower.getLastContactMsAgo() < SILENCE_MILLIS_MAX);
     }
 }

@@ -26,7 +26,7 @@ final class MembershipFormatter {
             case ROLE_CANDIDATE -> "Candidate";
             case ROLE_LEADER -> "Leader";
             case ROLE_LEARNER -> "Learner";
-            case ROLE_STRANGER -> "Stranger";
+            case ROLE_NOT_A_MEMBER -> "Stranger";
             case ROLE_REMOVED -> "Removed";
             case ROLE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
         };
@@ -76,10 +76,10 @@ final class MembershipFormatter {
     }
 
     private static String heard(Follower follower) {
-        if (!follower.hasHeardMsAgo()) {
+        if (!follower.hasLastContactMsAgo()) {
             return "never";
         }
-        var millis = follower.getHeardMsAgo();
+        var millis = follower.getLastContactMsAgo();
         return millis < 10_000 ? millis + " ms ago" : millis / 1_000 + " s ago";
     }
 
@@ -111,8 +111,8 @@ final class MembershipFormatter {
                 var follower = member.getFollower();
                 object.put("matched_index", follower.getMatchedIndex());
                 object.put("state", phase(follower));
-                if (follower.hasHeardMsAgo()) {
-                    object.put("last_contact_ms", follower.getHeardMsAgo());
+                if (follower.hasLastContactMsAgo()) {
+                    object.put("last_contact_ms", follower.getLastContactMsAgo());
                 }
             }
         }

@@ -236,7 +236,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// Does a member belong to no group, and know of none that takes it in?
     public static boolean isOutside(MemberStatus status) {
         return !status.hasLeader()
-                && (status.getRole() == Role.ROLE_STRANGER
+                && (status.getRole() == Role.ROLE_NOT_A_MEMBER
                         || status.getRole() == Role.ROLE_REMOVED);
     }
 

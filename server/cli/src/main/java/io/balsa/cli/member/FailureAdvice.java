@@ -59,7 +59,7 @@ public final class FailureAdvice {
                         outside.entrySet().stream().map(FailureAdvice::outside), silent.stream());
         var remedy =
                 outside.entrySet().stream()
-                        .filter(member -> member.getValue() == Role.ROLE_STRANGER)
+                        .filter(member -> member.getValue() == Role.ROLE_NOT_A_MEMBER)
                         .findFirst()
                         .map(member -> foundOrJoin(member.getKey()))
                         .orElse("--endpoints names members of the group.");

@@ -26,7 +26,7 @@ final class AdminRequests {
     private AdminRequests() {}
 
     static Conditional of(AddLearnerRequest request) {
-        var millis = Integer.toUnsignedLong(request.getWithinMs());
+        var millis = Integer.toUnsignedLong(request.getTimeoutMs());
         var within =
                 millis == 0 ? GroupRequest.AddLearner.PATIENCE_NANOS : MILLISECONDS.toNanos(millis);
         var learner =

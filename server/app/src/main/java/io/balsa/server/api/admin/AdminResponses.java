@@ -90,7 +90,7 @@ record AdminResponses(MemberAddressLookup addresses) {
                         .setMatchedIndex(state.matchedIndex())
                         .setPhase(phase(state.progress().phase()));
         if (state.contactAgeNanos() != Long.MAX_VALUE) {
-            follower.setHeardMsAgo(NANOSECONDS.toMillis(state.contactAgeNanos()));
+            follower.setLastContactMsAgo(NANOSECONDS.toMillis(state.contactAgeNanos()));
         }
         return follower.build();
     }
@@ -107,7 +107,7 @@ record AdminResponses(MemberAddressLookup addresses) {
     private static io.balsa.wire.v1.Role role(RaftState state) {
         return switch (state.membershipStatus()) {
             case LEARNER -> io.balsa.wire.v1.Role.ROLE_LEARNER;
-            case NOT_A_MEMBER -> io.balsa.wire.v1.Role.ROLE_STRANGER;
+            case NOT_A_MEMBER -> io.balsa.wire.v1.Role.ROLE_NOT_A_MEMBER;
             case REMOVED -> io.balsa.wire.v1.Role.ROLE_REMOVED;
             case VOTER ->
                     switch (state.role()) {

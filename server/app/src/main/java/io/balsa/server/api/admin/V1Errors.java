@@ -103,7 +103,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case TOO_LARGE -> Reason.REASON_TOO_LARGE;
             case SESSION_LOST -> Reason.REASON_SESSION_LOST;
             case ALREADY_FOUNDED -> Reason.REASON_ALREADY_INITIALIZED;
-            case REFUSED -> Reason.REASON_CHANGE_REFUSED;
+            case REFUSED -> Reason.REASON_CHANGE_REJECTED;
             case NO_LEADER -> noLeader();
             case NOT_LEADER -> Reason.REASON_NOT_LEADER;
             case LEADER_CHANGED -> Reason.REASON_LEADER_CHANGED;

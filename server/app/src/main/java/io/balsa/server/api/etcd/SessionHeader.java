@@ -44,7 +44,7 @@ public final class SessionHeader {
                         ByteStrings.bytes(once.getClientId()),
                         once.getSerial(),
                         once.getOpens(),
-                        once.getAnsweredBelow(),
+                        once.getAcknowledgedBelow(),
                         once.getSeenRevision());
         return new WriteNumber(serial, once.getFirstAttempt());
     }

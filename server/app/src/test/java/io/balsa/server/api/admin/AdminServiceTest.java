@@ -48,7 +48,7 @@ class AdminServiceTest {
     void growsAndShrinksAGroup() throws Exception {
         var servers = members.threeOfNoGroup();
         var first = admin(servers.getFirst());
-        assertThat(status(first).getRole()).isEqualTo(Role.ROLE_STRANGER);
+        assertThat(status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
 
         first.init(InitRequest.getDefaultInstance());
         for (var id : List.of(2L, 3L)) {
@@ -87,7 +87,8 @@ class AdminServiceTest {
         var failure = failure(() -> admin.remove(stale));
 
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(detail(failure).getReason()).isEqualTo(ErrorDetail.Reason.REASON_CHANGE_REFUSED);
+        assertThat(detail(failure).getReason())
+                .isEqualTo(ErrorDetail.Reason.REASON_CHANGE_REJECTED);
         assertThat(failure.getStatus().getDescription())
                 .contains("%d/%d".formatted(term(added.getEntry()), added.getEntry().getIndex()));
     }

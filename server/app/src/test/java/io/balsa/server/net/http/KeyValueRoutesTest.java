@@ -99,7 +99,7 @@ class KeyValueRoutesTest {
         assertThat(
                         write(
                                 "{'key':'k','value':'3','serial':9,'session':'s',"
-                                        + "'answered_below':9}"))
+                                        + "'acknowledged_below':9}"))
                 .startsWith("200");
         assertThat(write(first)).startsWith("409 {\"Err\":\"serial is too far behind");
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// `POST /kv/write`: sets a key to a text, and answers `{"Ok":{"previous":…}}`.
 ///
 ///     {"key":"a","value":"b","serial":7}
-///     {"key":"a","value":"b","serial":7,"session":"s","opens":true,"answered_below":5}
+///     {"key":"a","value":"b","serial":7,"session":"s","opens":true,"acknowledged_below":5}
 ///
 /// With a session, a repeated write with the same serial gets the first answer ([SessionSerial]).
 /// Without one, the serial is ignored.
@@ -45,7 +45,7 @@ record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
                 fields.bytes("session"),
                 fields.number("serial"),
                 fields.flag("opens", true),
-                fields.number("answered_below", 0),
+                fields.number("acknowledged_below", 0),
                 fields.number("seen_revision", 0));
     }
 
