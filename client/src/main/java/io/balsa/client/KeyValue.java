@@ -25,7 +25,7 @@ public record KeyValue(
                 wire.getLease());
     }
 
-    static KeyValue of(io.balsa.wire.v1.Pair wire) {
+    static KeyValue of(io.balsa.wire.v1.KeyValue wire) {
         return new KeyValue(
                 wire.getKey(),
                 wire.getValue(),
