@@ -120,7 +120,7 @@ record LoadedCredentials(
     private static PrivateKey key(TlsFileContents files) throws TlsException {
         var file = files.file(Part.KEY);
         var bytes = files.bytes(Part.KEY);
-        var remedy = ": openssl pkcs8 -topk8 -nodes -in %s makes one".formatted(file);
+        var remedy = ": openssl pkcs8 -topk8 -nocrypt -in %s makes one".formatted(file);
         var text = new String(bytes, US_ASCII);
         if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")) {
             throw new TlsException(

@@ -73,7 +73,7 @@ class CredentialsTest {
 
         Files.writeString(
                 key, "-----BEGIN EC PRIVATE KEY-----\nMHc=\n-----END EC PRIVATE KEY-----");
-        expect(Part.KEY, "openssl pkcs8 -topk8 -nodes -in");
+        expect(Part.KEY, "openssl pkcs8 -topk8 -nocrypt -in");
 
         Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMHc=\n");
         expect(Part.KEY, "is encrypted");
