@@ -35,7 +35,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// A running member with its store, its connections to other members, and its client port.
+/// A running member: its store, its peer connections and its client port.
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
@@ -61,16 +61,16 @@ public final class Server implements AutoCloseable {
         this.leadershipTransfer = leadershipTransfer;
     }
 
-    /// Starts a member. It listens when this returns, but may not know a leader yet.
+    /// Starts a member. On return it is listening, but may not know a leader yet.
     ///
-    /// @throws StartException when it cannot start; everything is closed then
+    /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig config) throws StartException {
         return start(config, OpenPorts.ALL);
     }
 
-    /// Starts a member that opens only these ports.
+    /// Starts a member that opens only the given ports.
     ///
-    /// @throws StartException when it cannot start; everything is closed then
+    /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig config, OpenPorts ports) throws StartException {
         var tracing =
                 config.tracing().enabled()
@@ -79,7 +79,7 @@ public final class Server implements AutoCloseable {
         return start(config, tracing, ports);
     }
 
-    /// Starts a member with this tracing.
+    /// Starts a member with the given tracing.
     static Server start(ServerConfig config, @Nullable Tracing tracing, OpenPorts ports)
             throws StartException {
         var parts = new OpenResources();
@@ -91,8 +91,8 @@ public final class Server implements AutoCloseable {
             var server = new Server(parts, startup.open(), config.raft().leadershipTransfer());
             server.watch(startup.failure());
             LOG.info(
-                    "member {} of cluster \"{}\" is up: clients at {}, other members at {}, data in"
-                            + " {}",
+                    "member {} of cluster \"{}\" is up: clients at {}, peers at {},"
+                            + " data in {}",
                     config.node().id(),
                     config.cluster().name(),
                     place(server.clientAddress),
@@ -107,15 +107,15 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// A member without others has nobody to wait for.
+    /// A sole voter need not wait for an election timeout.
     private void leadIfAlone(MemberId self) {
         if (node.state().membership().voters().equals(Set.of(self))) {
             campaign();
         }
     }
 
-    /// Starts an election now. For who knows that all members of a new group are up, and would
-    /// otherwise wait for an election timeout.
+    /// Starts an election now. A caller that knows that all members of a new cluster are up can use
+    /// this to skip the election timeout.
     public void campaign() {
         node.trigger().elect(false);
     }
@@ -124,19 +124,19 @@ public final class Server implements AutoCloseable {
         return address.port() == 0 ? "no port" : address.toString();
     }
 
-    /// The gRPC services that clients call at its port, for clients in the same process. They do
-    /// not block, and end with the member.
+    /// The gRPC services of the client port, for in-process clients. They do not block, and they
+    /// stop with the member.
     public List<ServerServiceDefinition> services() {
         return services.stream().map(CallErrorInterceptor::around).toList();
     }
 
-    /// Its client address, with the actual port if it was chosen automatically. The port is 0 if it
-    /// does not listen for clients.
+    /// The client address, with the bound port if an ephemeral one was requested. The port is 0 if
+    /// the member does not listen for clients.
     public Address clientAddress() {
         return clientAddress;
     }
 
-    /// Its address for other members.
+    /// The peer address.
     public Address peerAddress() {
         return peerAddress;
     }
@@ -145,31 +145,31 @@ public final class Server implements AutoCloseable {
         return node.state();
     }
 
-    /// Its counters since it started.
+    /// The Raft counters since startup.
     public RaftCounters counters() {
         return node.counters();
     }
 
-    /// From now on, all messages to and from these members are lost, and no others. Simulates a
-    /// partition of the network in tests.
+    /// Drops all messages to and from exactly these members from now on. Simulates a network
+    /// partition in tests.
     public void separateFrom(Set<MemberId> members) {
         transport.separateFrom(members);
     }
 
-    /// Completes with the reason as soon as the member cannot serve any more. It then closes by
-    /// itself. [#termination] follows, unless something hangs.
+    /// Completes with the cause as soon as the member can no longer serve. The member then closes
+    /// itself, and [#termination] follows unless shutdown hangs.
     public CompletableFuture<Throwable> failure() {
         return failure.copy();
     }
 
-    /// Completes when everything has ended: normally after [#close], or exceptionally with the
-    /// reason if the member had to stop by itself.
+    /// Completes when the member has stopped: normally after [#close], or exceptionally with the
+    /// cause of a failure.
     public CompletableFuture<Void> termination() {
         return termination.copy();
     }
 
-    /// Transfers leadership if this member leads, accepts no more requests, lets open ones finish,
-    /// and stops. Returns when everything is closed.
+    /// Shuts down gracefully: transfers leadership if this member is the leader, stops accepting
+    /// requests and drains those in flight. Returns when everything is closed.
     @Override
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
@@ -178,7 +178,7 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// The same when the whole group ends, and nobody is left to take over.
+    /// Like [#close], but without a leadership transfer. For shutting down the whole cluster.
     public void closeWithoutTransfer() {
         if (isClosing.compareAndSet(false, true)) {
             closeParts();
@@ -190,9 +190,9 @@ public final class Server implements AutoCloseable {
         var _ = node.termination().whenComplete((_, _) -> terminate());
     }
 
-    /// Transfers leadership, so that the cluster continues without an election timeout. Requests
-    /// that come meanwhile are forwarded to the new leader. Returns when another member leads, or
-    /// when that is not possible.
+    /// Transfers leadership, so that the cluster need not wait for an election timeout. Requests
+    /// that arrive meanwhile are forwarded to the new leader. Returns when the transfer has
+    /// completed or failed.
     private void handOver() {
         var state = node.state();
         var isNeeded =
@@ -206,10 +206,10 @@ public final class Server implements AutoCloseable {
                     .get(leadershipTransfer.patienceNanos(), NANOSECONDS);
         } catch (ExecutionException failure) {
             LOG.info(
-                    "nobody took over leadership: {}",
+                    "leadership transfer failed: {}",
                     requireNonNullElse(failure.getCause(), failure).getMessage());
         } catch (TimeoutException _) {
-            LOG.info("nobody took over leadership within raft.transfer_timeout_ms");
+            LOG.info("leadership transfer did not complete within" + " raft.transfer_timeout_ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -223,14 +223,16 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// A member that cannot serve ends completely, so that others take over and it can be
+    /// A member that cannot serve shuts down completely, so that the others take over and it can be
     /// restarted.
     private void watch(CompletableFuture<Throwable> parts) {
         var _ =
                 parts.thenAccept(reason -> {
                     failure.complete(reason);
                     Thread.ofPlatform().name("end-of-member").start(this::close);
-                    LOG.error("the member can no longer serve, and ends: {}", reason.toString());
+                    LOG.error(
+                            "the member can no longer serve and is shutting down: {}",
+                            reason.toString());
                 });
     }
 }

@@ -24,21 +24,22 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Real members on loopback in this process, which end with the test.
+/// A JUnit extension that runs real members in this process, on loopback, and stops them after each
+/// test.
 public class TestGroup implements AfterEachCallback {
-    /// How long anything may take on a busy machine.
+    /// A timeout that is generous enough for a busy machine.
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /// A member that is a group of its own and leads it.
+    /// Starts a single-member cluster, and waits until the member is the leader.
     public Server alone() throws Exception {
         var server = start(FreePorts.choose(1), true).getFirst();
         await(() -> leads(server));
         return server;
     }
 
-    /// The same, with additional settings.
+    /// Starts a single-member cluster with additional settings.
     public Server alone(Map<String, String> more) throws Exception {
         var settings = new HashMap<>(more);
         settings.put("node.listen_addr", "127.0.0.1:0");
@@ -48,7 +49,8 @@ public class TestGroup implements AfterEachCallback {
         return start(settings);
     }
 
-    /// Three members of one group that agree on the leader, and any one of which may stop.
+    /// Starts a three-member cluster, and waits until it has a leader and tolerates the loss of any
+    /// one member.
     public List<Server> three() throws Exception {
         var servers = start(FreePorts.choose(3), true);
         for (var server : servers) {
@@ -58,14 +60,14 @@ public class TestGroup implements AfterEachCallback {
         return servers;
     }
 
-    /// Three members that wait for somebody to create their group.
+    /// Starts three members without bootstrapping their cluster.
     public List<Server> threeOfNoGroup() throws Exception {
         return start(FreePorts.choose(3), false);
     }
 
     private List<Server> start(List<Integer> ports, boolean bootstrap) throws Exception {
         var servers = new ArrayList<Server>();
-        for (var self = ports.size(); self >= 1; self--) { // The first founds the group.
+        for (var self = ports.size(); self >= 1; self--) { // Member 1 bootstraps the cluster.
             var settings = new HashMap<String, String>();
             settings.put("node.node_id", "" + self);
             settings.put("node.listen_addr", "127.0.0.1:" + ports.get(self - 1));
@@ -73,7 +75,7 @@ public class TestGroup implements AfterEachCallback {
             settings.put("http.listen_addr", "127.0.0.1:0");
             settings.put("raft.check_contracts", "true");
             settings.put("raft.heartbeat_interval_ms", "100");
-            // A leader keeps its place even if a busy machine delays it for a moment.
+            // Long enough for a leader to survive a stall on a busy machine.
             settings.put("raft.election_timeout_ms", "2000");
             settings.put("cluster.bootstrap", Boolean.toString(bootstrap && self == 1));
             if (ports.size() > 1) {
@@ -88,7 +90,7 @@ public class TestGroup implements AfterEachCallback {
         return keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 
-    /// Closes something when the test ends.
+    /// Closes `closeable` when the test ends.
     public <T extends AutoCloseable> T keep(T closeable) {
         open.push(closeable);
         return closeable;
@@ -118,7 +120,7 @@ public class TestGroup implements AfterEachCallback {
         return servers.stream().filter(TestGroup::leads).findFirst().orElseThrow();
     }
 
-    /// Waits until all of these have applied everything that the leader has.
+    /// Waits until all of these members have applied the leader's whole log.
     public static void awaitRest(List<Server> servers) {
         var leader = leader(servers);
         await(() -> servers.stream().allMatch(server -> hasAll(server, leader)));
@@ -133,17 +135,17 @@ public class TestGroup implements AfterEachCallback {
         return server.state().role() instanceof Role.Leader;
     }
 
-    /// All of `servers` except this one.
+    /// All of `servers` except `one`.
     public static List<Server> without(Server one, List<Server> servers) {
         return servers.stream().filter(server -> server != one).toList();
     }
 
-    /// Waits until something is true.
+    /// Waits until `condition` holds.
     public static void await(BooleanSupplier condition) {
         Polling.until("a condition of the test", condition);
     }
 
-    /// An address on which nobody listens, because it was free a moment ago.
+    /// An address that nothing listens on: its port was free just now.
     public static String unusedEndpoint() {
         return "127.0.0.1:" + FreePorts.one();
     }

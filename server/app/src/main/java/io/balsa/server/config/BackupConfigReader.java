@@ -9,7 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Reads the section `backup`.
+/// Reads the `backup` section.
 final class BackupConfigReader {
     private static final long DAY_SECONDS = 86_400;
     private static final long INTERVAL_SECONDS_MAX = 366 * DAY_SECONDS;
@@ -22,7 +22,7 @@ final class BackupConfigReader {
         this.settings = settings;
     }
 
-    /// Null if there is no folder for backups.
+    /// Null if no backup directory is configured.
     @Nullable Schedule schedule() {
         var interval = positive("interval_secs", DAY_SECONDS, INTERVAL_SECONDS_MAX);
         var kept = (int) positive("keep", KEPT, KEPT_MAX);
@@ -33,7 +33,7 @@ final class BackupConfigReader {
         try {
             return new Schedule(Path.of(folder), Duration.ofSeconds(interval), kept);
         } catch (InvalidPathException broken) {
-            settings.complain("backup.dir", "dir is no path: " + broken.getMessage());
+            settings.complain("backup.dir", "dir is not a valid path: " + broken.getMessage());
             return null;
         }
     }

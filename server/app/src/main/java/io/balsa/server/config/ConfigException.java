@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 
-/// A configuration with mistakes: the message has one line for each.
+/// An invalid configuration. The message has one line per problem.
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;
 
-    @SuppressWarnings("serial") // A copy made by List.of, which can be serialized.
+    @SuppressWarnings("serial") // List.copyOf returns a serializable list.
     private final List<ConfigProblem> problems;
 
     ConfigException(List<ConfigProblem> problems) {

@@ -1,9 +1,9 @@
 package io.balsa.server.config;
 
-/// One mistake in a configuration.
+/// One error in a configuration.
 ///
-/// @param place a file with its line, a variable or an option
-/// @param message what is wrong, and what would be right
+/// @param place the file and line, environment variable or option
+/// @param message what is wrong, and how to fix it
 public record ConfigProblem(String place, String message) {
     @Override
     public String toString() {

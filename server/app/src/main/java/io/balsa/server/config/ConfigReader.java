@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 public final class ConfigReader {
     private static final int PORT_MAX = 65_535;
 
-    /// How a browser names a site.
+    /// A web origin, as browsers send it.
     private static final Pattern ORIGIN = Pattern.compile("\\*|https?://[^/,\\s]+");
 
     private static final Pattern HOST = Pattern.compile("\\*|(\\*\\.)?[a-z0-9_.-]+");
@@ -57,9 +57,9 @@ public final class ConfigReader {
         }
     }
 
-    /// Reads `file`. If it is null, everything has its default.
+    /// Reads `file`, or uses the defaults if it is null.
     ///
-    /// @throws ConfigException with all mistakes
+    /// @throws ConfigException listing all errors
     public static Reading read(@Nullable Path file, Overrides overrides) throws ConfigException {
         if (file == null) {
             return new ConfigReader(new Settings(TomlFile.NONE, overrides)).reading();
@@ -68,16 +68,19 @@ public final class ConfigReader {
         try {
             text = Files.readString(file);
         } catch (CharacterCodingException _) {
-            var why = "is no text in UTF-8, so no TOML; name another file";
+            var why = "not a TOML file: invalid UTF-8";
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         } catch (NoSuchFileException _) {
-            var why = "does not exist; make it ('balsa config example'), or name another";
+            var why =
+                    "does not exist; create it with 'balsa config example', or"
+                            + " specify another file";
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         } catch (AccessDeniedException _) {
-            var why = "may not be read; let the user that runs this process read it";
+            var why = "permission denied; make it readable by the user that runs this" + " process";
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         } catch (IOException unreadable) {
-            var why = "cannot be read (%s); name another".formatted(unreadable.getMessage());
+            var why =
+                    "cannot be read (%s); specify another file".formatted(unreadable.getMessage());
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         }
         return read(file.toString(), text, overrides);
@@ -149,7 +152,7 @@ public final class ConfigReader {
         try {
             return Path.of(folder);
         } catch (InvalidPathException broken) {
-            settings.complain(key, "data_dir is no path: " + broken.getMessage());
+            settings.complain(key, "data_dir is not a valid path: " + broken.getMessage());
             return Path.of(usual);
         }
     }
@@ -160,8 +163,8 @@ public final class ConfigReader {
         if (listen.port() != 0 && listen.equals(node.listen())) {
             settings.complain(
                     "http.listen_addr",
-                    "http.listen_addr must not be node.listen_addr: clients and members have a"
-                            + " port each");
+                    "http.listen_addr must differ from node.listen_addr: clients and"
+                            + " peers use separate ports");
         }
         return new Http(
                 enabled, listen, corsOrigins(), additionalAddresses(listen), allowedHosts());
@@ -178,12 +181,14 @@ public final class ConfigReader {
             } catch (IllegalArgumentException _) {
                 settings.complain(
                         key,
-                        "%s has hosts without a port, such as 127.0.0.1 or [::1], not \"%s\""
+                        ("%s must list hosts without a port, such as 127.0.0.1 or [::1],"
+                                        + " not \"%s\"")
                                 .formatted(key, host.strip()));
             }
         }
         if (!addresses.isEmpty() && (listen.port() == 0 || listen.isWildcard())) {
-            settings.complain(key, key + " needs one host and a fixed port in http.listen_addr");
+            settings.complain(
+                    key, key + " requires a specific host and a fixed port in http.listen_addr");
         }
         return List.copyOf(addresses);
     }
@@ -198,8 +203,8 @@ public final class ConfigReader {
             } else if (!host.isEmpty()) {
                 settings.complain(
                         key,
-                        ("%s has host names without a port, such as etcd.example.com or"
-                                        + " *.example.com, or *, not \"%s\"")
+                        ("%s must list host names without a port, such as etcd.example.com"
+                                        + " or *.example.com, or *, not \"%s\"")
                                 .formatted(key, host));
             }
         }
@@ -215,14 +220,14 @@ public final class ConfigReader {
             } else if (!origin.isBlank()) {
                 settings.complain(
                         key,
-                        "%s has sites such as https://example.com, or *, not \"%s\""
+                        ("%s must list origins such as https://example.com, or *, not" + " \"%s\"")
                                 .formatted(key, origin.strip()));
             }
         }
         return origins;
     }
 
-    /// Two keys set the port. The stronger source wins.
+    /// Two keys set the port. The source with the higher precedence wins.
     private Address clientAddress(boolean enabled) {
         var zero = "HTTP port cannot be 0 when HTTP is enabled";
         var bounds = new Bounds(enabled ? 1 : 0, PORT_MAX, zero);
@@ -236,7 +241,7 @@ public final class ConfigReader {
         if (closer == 0 && settings.has("http.port") && listen.port() != port) {
             settings.complain(
                     "http.port",
-                    "http.port is %d, but http.listen_addr is %s: give one of them"
+                    ("http.port is %d, but http.listen_addr is %s: set only one of" + " them")
                             .formatted(port, listen));
         }
         var address = closer > 0 ? listen.withPort(port) : listen;
@@ -254,13 +259,13 @@ public final class ConfigReader {
         if (isJoining && bootstrap) {
             settings.complain(
                     "cluster.join",
-                    "cluster.join and cluster.bootstrap exclude each other: a member founds a"
-                            + " cluster or joins one");
+                    "cluster.join and cluster.bootstrap are mutually exclusive: a"
+                            + " member either bootstraps a cluster or joins one");
         } else if (isJoining && peers.isEmpty()) {
             settings.complain(
                     "cluster.join",
-                    "cluster.join needs to know the first members of the cluster: list them under"
-                            + " [[cluster.peers]]");
+                    "cluster.join requires the initial members of the cluster: list"
+                            + " them under [[cluster.peers]]");
         }
         return new Cluster(name, bootstrap, isJoining, peers, clusterId(isJoining));
     }
@@ -279,7 +284,7 @@ public final class ConfigReader {
             return null;
         }
         if (!isJoining) {
-            settings.complain(key, "cluster.id is for a member that joins: set cluster.join");
+            settings.complain(key, "cluster.id applies only to a joining member: set cluster.join");
         }
         return Long.parseUnsignedLong(digits, 16);
     }

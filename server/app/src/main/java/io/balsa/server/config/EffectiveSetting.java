@@ -1,7 +1,7 @@
 package io.balsa.server.config;
 
-/// The value in effect for a key, and its source.
+/// The effective value of a key, and its source.
 ///
-/// @param value as written in TOML; empty if it is not set and has no default
-/// @param place the file with its line, the variable or the option, or "default"
+/// @param value in TOML syntax; empty if it is unset and has no default
+/// @param place the file and line, environment variable or option, or "default"
 public record EffectiveSetting(String key, String value, SettingSource layer, String place) {}

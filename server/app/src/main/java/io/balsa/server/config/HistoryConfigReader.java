@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 
-/// Reads the section `history`.
+/// Reads the `history` section.
 final class HistoryConfigReader {
     private static final int HEAP_PERCENT = 10;
     private static final int HEAP_PERCENT_MAX = 50;
@@ -30,9 +30,9 @@ final class HistoryConfigReader {
                 percent * (Runtime.getRuntime().maxMemory() / 100));
     }
 
-    /// 0 means for ever.
+    /// 0 means unlimited.
     private long orForEver(String key, long max) {
-        var bounds = new Bounds(0, max, key + " cannot be negative; 0 means for ever");
+        var bounds = new Bounds(0, max, key + " cannot be negative; 0 means unlimited");
         var number = settings.number("history." + key, 0, bounds);
         return number == 0 ? Long.MAX_VALUE : number;
     }

@@ -15,17 +15,17 @@ import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.service.watch.WatchLimits;
 
-/// Reads the section `limits`.
+/// Reads the `limits` section.
 final class LimitConfigReader {
     static final long BYTES_MAX = 1L << 40;
     private static final long MILLIS_MAX = 86_400_000;
     private static final int COUNT_MAX = 64 << 20;
     private static final int LEASES_MAX = 500_000;
 
-    /// Of the heap, for the store.
+    /// The default quota of the in-memory engine.
     private static final int STORE_HEAP_PERCENT = 60;
 
-    /// For a store that keeps its pairs on disk.
+    /// The default quota of the on-disk engine.
     private static final long STORE_DISK_BYTES = 16L << 30;
 
     private static final int HEAP_PERCENT_MAX = 50;
@@ -36,7 +36,7 @@ final class LimitConfigReader {
         this.settings = settings;
     }
 
-    /// @param engine decides how large the store may be by default
+    /// @param engine determines the default storage quota
     Limits limits(Engine engine) {
         var usual = KvLimits.DEFAULT;
         var request = count("request_bytes_max", usual.requestBytesMax());
@@ -85,7 +85,7 @@ final class LimitConfigReader {
                 millis("watch_progress_interval_ms", usual.silenceNanosMax()));
     }
 
-    /// 0 means a part of the heap, or a fixed size if the pairs are on disk.
+    /// 0 selects the default: a share of the heap, or a fixed size for the on-disk engine.
     private long storeBytes(Engine engine) {
         var bounds = new Bounds(0, BYTES_MAX, "store_bytes_max cannot be negative");
         var bytes = settings.number("limits.store_bytes_max", 0, bounds);

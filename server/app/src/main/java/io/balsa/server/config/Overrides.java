@@ -32,7 +32,7 @@ public final class Overrides {
                             "http.port", "HTTP_PORT",
                             "logging.level", "LOG_LEVEL"));
 
-    /// The variables that Kubernetes sets for each service, which may be called balsa.
+    /// The variables that Kubernetes injects for each Service, which may be named balsa.
     private static final Pattern OF_A_SERVICE =
             Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT(_\\d+_.*)?)");
 
@@ -52,7 +52,7 @@ public final class Overrides {
     /// Overrides by key, with the highest priority.
     public static Overrides of(Map<String, String> values) {
         var overrides = new Overrides();
-        values.forEach((key, value) -> overrides.option(key + ", set beside the file", key, value));
+        values.forEach((key, value) -> overrides.option(key + ", set as an override", key, value));
         return overrides;
     }
 

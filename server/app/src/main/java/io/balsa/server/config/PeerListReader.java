@@ -13,12 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Reads the list of other members, and checks it.
+/// Reads and validates the peer list.
 final class PeerListReader {
     private static final String KEY = "cluster.peers";
     private static final String NO_ADDRESS = "cluster.peers.addr cannot be empty";
 
-    /// Replaces a missing or wrong address, which was already reported.
+    /// Placeholder for a missing or invalid address that has already been reported.
     private static final Address NOWHERE = new Address("nowhere", 0);
 
     private final Settings settings;
@@ -29,7 +29,7 @@ final class PeerListReader {
     private final Set<Address> addresses = new HashSet<>();
     private int listed;
 
-    /// @param isJoining does this member join an existing cluster?
+    /// @param isJoining whether this member joins an existing cluster
     PeerListReader(Settings settings, Node self, boolean isJoining) {
         this.settings = settings;
         this.self = self;
@@ -81,7 +81,7 @@ final class PeerListReader {
             } catch (IllegalArgumentException _) {
                 settings.complain(
                         KEY,
-                        "\"%s\" is no peer: write id=host:port, as in 2=127.0.0.1:22380"
+                        ("invalid peer \"%s\": expected id=host:port, as in" + " 2=127.0.0.1:22380")
                                 .formatted(item));
             }
         }
@@ -93,7 +93,8 @@ final class PeerListReader {
             settings.complain(place, "cluster.peers must not include current node_id");
         }
         var isOwn = address.equals(self.listen()) || address.equals(self.advertised());
-        if (isOwn && !isJoining) { // Who joins may take the place of one of the first.
+        if (isOwn
+                && !isJoining) { // A joining member may take over the address of an initial member.
             settings.complain(place, "cluster.peers must not reuse current node listen_addr");
         }
         if (!ids.add(id)) {
@@ -119,14 +120,13 @@ final class PeerListReader {
         }
     }
 
-    /// The member's address is part of the cluster's id. So with other members, it must be a real
-    /// one.
+    /// The member's address is part of the cluster id, so it must be routable if there are peers.
     private void checkSelf() {
         var address = self.advertised();
         if (!peers.isEmpty() && (address.port() == 0 || address.isWildcard())) {
             settings.complain(
                     "node.advertise_addr",
-                    "node.advertise_addr must say where the other members reach this one: %s does"
+                    ("node.advertise_addr must be an address that peers can connect" + " to: %s is")
                                     .formatted(address)
                             + " not");
         }

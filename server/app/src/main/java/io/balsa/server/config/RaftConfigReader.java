@@ -13,7 +13,7 @@ import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.config.ServerConfig.Raft;
 import io.balsa.server.config.Settings.Bounds;
 
-/// Reads the section `raft`, and the limits of a leader in `limits`.
+/// Reads the `raft` section, and the leader's limits from `limits`.
 final class RaftConfigReader {
     private static final String HEARTBEAT = "raft.heartbeat_interval_ms";
     private static final String ELECTION = "raft.election_timeout_ms";
@@ -22,7 +22,7 @@ final class RaftConfigReader {
     private static final long ELECTION_MILLIS = 1_000;
     private static final long TIMEOUT_MILLIS_MAX = 600_000;
 
-    /// Whoever stops a member does not wait forever.
+    /// Bounds how long a shutdown can take.
     private static final long TRANSFER_MILLIS_MAX = 20_000;
 
     private static final int PAYLOAD_ENTRIES_MAX = 1_000_000;
@@ -32,7 +32,7 @@ final class RaftConfigReader {
 
     private static final int SEGMENT_BYTES_MIN = 1 << 20;
 
-    /// Clocks of ordinary machines differ by less than a tenth of this.
+    /// Ordinary clocks drift by less than a tenth of this.
     private static final double DRIFT = 0.01;
 
     private final Settings settings;
@@ -72,8 +72,8 @@ final class RaftConfigReader {
         if (latest <= election) {
             settings.complain(
                     settings.has(ELECTION_MAX) ? ELECTION_MAX : ELECTION,
-                    "election_timeout_ms must be less than election_timeout_max_ms: members that"
-                            + " all wait equally long elect nobody");
+                    "election_timeout_ms must be less than election_timeout_max_ms:"
+                            + " without randomized timeouts, elections end in split votes");
             return new Timing(1, 2, 3);
         }
         return new Timing(
@@ -127,8 +127,8 @@ final class RaftConfigReader {
                 new Bounds(
                         SEGMENT_BYTES_MIN,
                         SegmentedLog.SEGMENT_BYTES_MAX,
-                        "log_segment_bytes must be at least 1 MiB: a new file for every few writes"
-                                + " is slow");
+                        "log_segment_bytes must be at least 1 MiB: smaller segments roll"
+                                + " over too often");
         var bytes = (int) settings.number(key, SegmentedLog.SEGMENT_BYTES, bounds);
         if (bytes % SegmentedLog.PAGE_BYTES != 0) {
             settings.complain(

@@ -14,7 +14,8 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/// Reads the sections `tls`, `peer_tls` and `admin` and the shared secret, and checks their files.
+/// Reads the `tls`, `peer_tls` and `admin` sections and the shared secret, and validates their
+/// files.
 final class SecurityConfigReader {
     private static final String CLIENTS = "tls.";
     private static final String PEERS = "peer_tls.";
@@ -40,9 +41,8 @@ final class SecurityConfigReader {
         if (peers != null && peers.authorities() == null) {
             settings.complain(
                     PEERS + CERTIFICATE,
-                    "peer_tls.trusted_ca_file is missing: both sides of a connection between"
-                            + " members show a certificate, so name the file with the authority"
-                            + " that signs them");
+                    "peer_tls.trusted_ca_file is missing: peers use mutual TLS, so"
+                            + " specify the CA that signs their certificates");
         }
         var admin = new Admin(token(), settings.flag(ADMIN_AUTH, false));
         expectAuthorities(CLIENT_AUTH, demands, files);
@@ -55,9 +55,10 @@ final class SecurityConfigReader {
         if (isOn && (files == null || files.authorities() == null)) {
             settings.complain(
                     key,
-                    "%s needs tls.cert_file, tls.key_file and tls.trusted_ca_file: only TLS can ask"
+                    ("%s needs tls.cert_file, tls.key_file and tls.trusted_ca_file:"
+                                            + " client certificates require TLS")
                                     .formatted(key)
-                            + " for certificates, and somebody must have signed them");
+                            + " and a CA to verify them");
         }
     }
 
@@ -70,7 +71,8 @@ final class SecurityConfigReader {
             if (authorities != null) {
                 settings.complain(
                         section + AUTHORITIES,
-                        "%s%s has no effect without %s%s and %s%s: give them, too, or leave it out"
+                        ("%s%s has no effect without %s%s and %s%s: set those too, or"
+                                        + " remove it")
                                 .formatted(
                                         section, AUTHORITIES, section, CERTIFICATE, section, KEY));
             }
@@ -79,7 +81,7 @@ final class SecurityConfigReader {
         if (certificate == null || key == null) {
             settings.complain(
                     section + (certificate == null ? KEY : CERTIFICATE),
-                    "%s%s and %s%s belong together: give both, or none"
+                    "%s%s and %s%s must be set together"
                             .formatted(section, CERTIFICATE, section, KEY));
             return null;
         }
@@ -113,13 +115,14 @@ final class SecurityConfigReader {
         }
         var text = settings.text(key, "");
         if (text.isBlank()) {
-            settings.complain(key, key + " cannot be empty: name a file, or leave it out");
+            settings.complain(key, key + " cannot be empty: specify a file, or remove the key");
             return null;
         }
         try {
             return Path.of(text);
         } catch (InvalidPathException broken) {
-            settings.complain(key, "%s is no path: %s".formatted(key, broken.getMessage()));
+            settings.complain(
+                    key, "%s is not a valid path: %s".formatted(key, broken.getMessage()));
             return null;
         }
     }

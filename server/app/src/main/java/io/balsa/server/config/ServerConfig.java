@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The checked configuration of a member.
+/// The validated configuration of a member.
 ///
-/// @param backups when to save backups; null for never
+/// @param backups the backup schedule; null for none
 public record ServerConfig(
         Node node,
         Http http,
@@ -49,10 +49,10 @@ public record ServerConfig(
         return raft.timing;
     }
 
-    /// The address for clients: where the member listens for them. If that is every address of the
-    /// machine, the host name for other members.
+    /// The advertised client address: the listen address or, if that is a wildcard, the host of the
+    /// advertised peer address.
     ///
-    /// @param port the actual port, if it was chosen automatically
+    /// @param port the bound port, which may be ephemeral
     public Address clientAddress(int port) {
         var host = http.listen.isWildcard() ? node.advertised.host() : http.listen.host();
         return new Address(host, port);
@@ -60,41 +60,41 @@ public record ServerConfig(
 
     /// The member itself.
     ///
-    /// @param listen where it listens for other members
-    /// @param advertised its address for other members
-    /// @param dataDirectory the directory for all its data, which belongs to this member alone
+    /// @param listen the peer listen address
+    /// @param advertised the address that peers connect to
+    /// @param dataDirectory holds all its data, and must not be shared with another member
     public record Node(MemberId id, Address listen, Address advertised, Path dataDirectory) {}
 
     /// The client port.
     ///
-    /// @param enabled serve HTTP/1.1 beside gRPC
-    /// @param corsOrigins the sites whose web pages may use it; `*` for all
-    /// @param additional further addresses at which it listens, with the port of `listen`
-    /// @param allowedHosts further host names under which plaintext HTTP is served
+    /// @param enabled whether to serve HTTP/1.1 in addition to gRPC
+    /// @param corsOrigins the web origins that may call it; `*` for all
+    /// @param additional more listen addresses, with the port of `listen`
+    /// @param allowedHosts more host names under which plaintext HTTP is served
     public record Http(
             boolean enabled,
             Address listen,
             Set<String> corsOrigins,
             List<Address> additional,
             Set<String> allowedHosts) {
-        /// All addresses at which it listens.
+        /// All listen addresses.
         public List<Address> addresses() {
             return Stream.concat(Stream.of(listen), additional.stream()).toList();
         }
 
-        /// The same, resolved. Two names of one address count once.
+        /// All listen addresses, resolved and without duplicates.
         public List<InetSocketAddress> socketAddresses() {
             return addresses().stream().map(Address::socketAddress).distinct().toList();
         }
     }
 
-    /// Settings of the protocol.
+    /// Raft settings.
     ///
-    /// @param limits limits of a leader
-    /// @param options options where the protocol leaves a choice
-    /// @param segmentBytes the size of a file of the log
-    /// @param repairsData replace damaged files, with the data of the other members
-    /// @param checksContracts check log, snapshots and state machine at run time
+    /// @param limits the leader's flow control limits
+    /// @param options optional protocol features
+    /// @param segmentBytes the size of a log segment
+    /// @param repairsData whether to replace corrupt files with data from other members
+    /// @param checksContracts whether to check the log, snapshots and state machine at run time
     public record Raft(
             Timing timing,
             io.balsa.raft.core.Limits limits,
@@ -105,7 +105,7 @@ public record ServerConfig(
             boolean repairsData,
             boolean checksContracts) {}
 
-    /// The protocol between members, the same on all of them.
+    /// The peer protocol. All members must use the same one.
     public enum PeerProtocol {
         GRPC,
         HTTP,
@@ -114,17 +114,17 @@ public record ServerConfig(
 
     /// What a leader does before it shuts down.
     ///
-    /// @param handsOver transfer leadership first
-    /// @param patienceNanos how long to wait for that; then it shuts down in any case
+    /// @param handsOver whether to transfer leadership first
+    /// @param patienceNanos how long to wait for the transfer before shutting down anyway
     public record LeadershipTransfer(boolean handsOver, long patienceNanos) {}
 
-    /// The cluster to which the member belongs.
+    /// The cluster that the member belongs to.
     ///
-    /// @param name members of clusters with different names refuse each other
-    /// @param bootstrap create the cluster, if the data directory is empty
-    /// @param isJoining join an existing cluster
-    /// @param peers the other first members; with an `id`, any members
-    /// @param id of the cluster to join; null if it follows from the first members
+    /// @param name members of clusters with different names reject each other
+    /// @param bootstrap whether to create the cluster if the data directory is empty
+    /// @param isJoining whether to join an existing cluster
+    /// @param peers the other initial members; with an `id`, any members
+    /// @param id of the cluster to join; null to derive it from the initial members
     public record Cluster(
             String name,
             boolean bootstrap,
@@ -138,17 +138,17 @@ public record ServerConfig(
 
     /// Another member.
     ///
-    /// @param address its address for other members
-    /// @param clientAddress its address for clients, if known
+    /// @param address its peer address
+    /// @param clientAddress its client address, if known
     public record Peer(MemberId id, Address address, @Nullable Address clientAddress) {}
 
-    /// Limits for clients, and for queues inside the member.
+    /// Limits on clients and on the member's internal queues.
     ///
-    /// @param requests the largest requests
-    /// @param port limits of the client port, whose largest message follows from `requests`
-    /// @param watches limits of watches of keys
-    /// @param store the most that the store may hold
-    /// @param member limits of the member's queues, whose largest command follows from `requests`
+    /// @param requests request size limits
+    /// @param port limits of the client port, whose maximum message size is derived from `requests`
+    /// @param watches limits on watches
+    /// @param store the storage quotas
+    /// @param member queue limits, whose maximum command size is derived from `requests`
     public record Limits(
             KvLimits requests,
             ClientPortLimits port,
@@ -156,25 +156,25 @@ public record ServerConfig(
             StoreLimits store,
             NodeLimits member) {}
 
-    /// The most that the store may hold. Those of the leader count.
+    /// The storage quotas. The leader's values apply.
     ///
-    /// @param bytesMax all keys and values, with some memory for each
-    /// @param leasesMax the largest number of leases
+    /// @param bytesMax the size of all keys and values, plus a per-key overhead
+    /// @param leasesMax the maximum number of leases
     public record StoreLimits(long bytesMax, int leasesMax) {}
 
     /// What to log, and in which format.
     public record Logging(Level level, Format format, Audit audit) {}
 
-    /// Which requests of clients are logged.
+    /// Which client requests the audit log records.
     public enum Audit {
         OFF,
-        /// Changes, logins and everything that was refused.
+        /// Changes, logins and all rejected requests.
         CHANGES,
         /// Reads as well.
         ALL
     }
 
-    /// The least important lines that are logged.
+    /// The minimum log level.
     public enum Level {
         TRACE,
         DEBUG,
@@ -183,7 +183,7 @@ public record ServerConfig(
         ERROR
     }
 
-    /// The format of log lines: text for people, or one JSON object for programs.
+    /// The log format: plain text, or one JSON object per line.
     public enum Format {
         TEXT,
         JSON
@@ -191,8 +191,8 @@ public record ServerConfig(
 
     /// Where to serve metrics.
     ///
-    /// @param enabled on the client port
-    /// @param listen another port for them; null for none
+    /// @param enabled whether to serve them on the client port
+    /// @param listen the address of a separate metrics port; null for none
     public record Metrics(boolean enabled, @Nullable Address listen) {
         /// The address of the separate metrics port; null if there is none.
         ///
@@ -215,34 +215,33 @@ public record ServerConfig(
 
     /// TLS on the client port.
     ///
-    /// @param demandsCertificate refuse clients without a trusted certificate
-    /// @param commonNameIsUser the common name of a client's certificate authenticates that user
+    /// @param demandsCertificate whether to reject clients without a trusted certificate
+    /// @param commonNameIsUser whether a client certificate's common name authenticates that user
     public record ClientTls(TlsFiles files, boolean demandsCertificate, boolean commonNameIsUser) {}
 
-    /// Which clients may change the cluster. If neither is set, every client may.
+    /// Which clients may administer the cluster. If neither is set, every client may.
     ///
     /// @param token the file with the admin token
-    /// @param admitsCertificates a client certificate is enough
+    /// @param admitsCertificates whether a client certificate is sufficient
     public record Admin(@Nullable TokenFile token, boolean admitsCertificates) {}
 
-    /// What keeps the log on disk.
+    /// The Raft log implementation.
     public enum LogKind {
         SEGMENTED,
         ROCKSDB
     }
 
-    /// What keeps the latest pairs of the store.
+    /// The storage engine that holds the latest key-values.
     public enum Engine {
         MEMORY,
         ROCKSDB
     }
 
-    /// How data is stored. The other settings are for a storage engine with data on disk. There is
-    /// none yet, so they have no effect.
+    /// Storage settings.
     ///
-    /// @param compresses does it compress?
-    /// @param flushNanos between two flushes
-    /// @param idleKeys the keys that were set all the same
+    /// @param compresses whether the RocksDB engine compresses data
+    /// @param flushNanos the flush interval, which no engine uses yet
+    /// @param idleKeys the keys that are set but have no effect with this engine
     public record Storage(
             LogKind log,
             Engine engine,

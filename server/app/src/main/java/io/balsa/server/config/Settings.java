@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The values of a configuration while it is being read, and its mistakes. It remembers which keys
-/// were requested. Any other key in the file is a mistake.
+/// The values and errors of a configuration while it is being read. Tracks which keys were
+/// requested; any other key in the file is an error.
 final class Settings {
     private final TomlFile file;
     private final Overrides overrides;
@@ -35,7 +35,7 @@ final class Settings {
         this.overrides = overrides;
     }
 
-    /// Was `key` set?
+    /// Whether `key` is set.
     boolean has(String key) {
         return layer(key) != SettingSource.DEFAULT;
     }
@@ -68,7 +68,7 @@ final class Settings {
         var value =
                 override.isPresent()
                         ? TextNode.valueOf(override.get())
-                        : find(key, JsonNode::isTextual, "text in quotes");
+                        : find(key, JsonNode::isTextual, "a quoted string");
         var text = value == null ? otherwise : value.textValue();
         tell(key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
         return text;
@@ -87,7 +87,7 @@ final class Settings {
         return number;
     }
 
-    /// A number that may be missing.
+    /// An optional number.
     Optional<Long> numberIfAny(String key, Bounds bounds) {
         if (!has(key)) {
             tell(key, "");
@@ -97,7 +97,7 @@ final class Settings {
     }
 
     private long checked(String key, long otherwise, Bounds bounds) {
-        var value = find(key, Settings::isWhole, "a whole number");
+        var value = find(key, Settings::isWhole, "an integer");
         if (value == null) {
             return otherwise;
         }
@@ -133,7 +133,7 @@ final class Settings {
         return fraction;
     }
 
-    /// One of a few words, in upper or lower case.
+    /// An enum value, case-insensitive.
     <E extends Enum<E>> E choice(String key, E otherwise) {
         var text = text(key, word(otherwise));
         var words = new ArrayList<String>();
@@ -154,7 +154,7 @@ final class Settings {
         return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// @param whenEmpty the message for an empty text
+    /// @param whenEmpty the error message for an empty string
     Address address(String key, Address otherwise, String whenEmpty) {
         var text = text(key, otherwise.toString());
         if (!has(key)) {
@@ -172,7 +172,7 @@ final class Settings {
         }
     }
 
-    /// An address that may be missing.
+    /// An optional address.
     @Nullable Address addressIfAny(String key) {
         if (!has(key)) {
             tell(key, "");
@@ -186,7 +186,9 @@ final class Settings {
         known.add(array);
         var single = file.values().get(array);
         if (single != null && !(single.isArray() && single.isEmpty())) {
-            complain(array, "%s is written as tables, each under [[%s]]".formatted(array, array));
+            complain(
+                    array,
+                    "%s must be an array of tables, each under [[%s]]".formatted(array, array));
         }
         var tables = new ArrayList<String>();
         while (true) {
@@ -198,12 +200,12 @@ final class Settings {
         }
     }
 
-    /// Records the value in effect for `key`.
+    /// Records the effective value of `key`.
     void tell(String key, String value) {
         tell(key, value, key);
     }
 
-    /// Records the value in effect for `key`, which follows from that of `decisive`.
+    /// Records the effective value of `key`, which is derived from that of `decisive`.
     void tell(String key, String value, String decisive) {
         configured.put(key, new EffectiveSetting(key, value, layer(decisive), place(decisive)));
     }
@@ -221,9 +223,9 @@ final class Settings {
         return override != null ? override.place() : file.place(key);
     }
 
-    /// All requested settings, in the order in which they were requested.
+    /// All requested settings, in request order.
     ///
-    /// @throws ConfigException when there were mistakes, or keys that were never requested
+    /// @throws ConfigException if there were errors or unknown keys
     List<EffectiveSetting> finish() throws ConfigException {
         for (var key : file.values().keySet()) {
             if (!known.contains(key)) {

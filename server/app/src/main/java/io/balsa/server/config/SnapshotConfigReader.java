@@ -15,7 +15,7 @@ import io.balsa.server.config.Settings.Bounds;
 
 import java.util.List;
 
-/// Reads the sections `snapshot` and `storage`.
+/// Reads the `snapshot` and `storage` sections.
 final class SnapshotConfigReader {
     private static final long HOUR_SECONDS = 3_600;
     private static final long PERIOD_SECONDS_MAX = 366 * 24 * HOUR_SECONDS;
@@ -29,7 +29,7 @@ final class SnapshotConfigReader {
 
     private static final String COMPRESSION = "storage.enable_compression";
 
-    /// Keys without effect, until there is a storage engine with data on disk.
+    /// Keys that have no effect with the in-memory engine.
     private static final List<String> IDLE = List.of(COMPRESSION, "storage.flush_interval_ms");
 
     private final Settings settings;

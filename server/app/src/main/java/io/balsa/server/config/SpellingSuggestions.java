@@ -10,7 +10,7 @@ final class SpellingSuggestions {
 
     private SpellingSuggestions() {}
 
-    /// The message that `word` does not exist, with a suggestion.
+    /// The error message for an unknown `word`, with a suggestion.
     static String unknown(String kind, String word, Collection<String> candidates) {
         var hint = nearest(word, candidates).map("; did you mean %s?"::formatted).orElse("");
         return "unknown %s %s%s".formatted(kind, word, hint);
@@ -27,7 +27,7 @@ final class SpellingSuggestions {
         return Math.min(MISTAKES_MAX, word.length() * 2 / 5);
     }
 
-    /// How many letters must be changed, added or removed to turn `from` into `to` (Levenshtein).
+    /// The Levenshtein distance between `from` and `to`.
     private static int distance(String from, String to) {
         var row = new int[to.length() + 1];
         for (var j = 0; j <= to.length(); j++) {

@@ -19,7 +19,7 @@ record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
     /// No file, so everything has its default.
     static final TomlFile NONE = new TomlFile("configuration", Map.of(), TomlLines.of(""));
 
-    /// @throws ConfigException when it is not valid TOML
+    /// @throws ConfigException if it is not valid TOML
     static TomlFile parse(String name, String text) throws ConfigException {
         var values = new LinkedHashMap<String, JsonNode>();
         try {
@@ -28,7 +28,9 @@ record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
             var line = broken.getLocation() == null ? 0 : broken.getLocation().getLineNr();
             var place = line > 0 ? name + ":" + line : name;
             throw new ConfigException(
-                    List.of(new ConfigProblem(place, "no TOML: " + broken.getOriginalMessage())));
+                    List.of(
+                            new ConfigProblem(
+                                    place, "invalid TOML: " + broken.getOriginalMessage())));
         }
         return new TomlFile(name, values, TomlLines.of(text));
     }
@@ -46,7 +48,7 @@ record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
             }
         } else if (node.isTextual() && !UTF_8.newEncoder().canEncode(node.textValue())) {
             throw new ConfigException(
-                    List.of(new ConfigProblem(path, "is no text: half of a surrogate pair")));
+                    List.of(new ConfigProblem(path, "invalid string: unpaired surrogate")));
         } else {
             values.put(path, node);
         }

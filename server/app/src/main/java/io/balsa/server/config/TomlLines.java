@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The line number of each key in a TOML document, for messages, because the parser does not report
-/// it. Knows the usual form of a key on its own line below its table's header. For others, it
-/// returns the line of their table.
+/// The line number of each key in a TOML document, for error messages, because the parser does not
+/// report it. Recognizes a key on its own line below its table header; for other forms it returns
+/// the line of the table.
 record TomlLines(Map<String, Integer> byPath) {
     private static final Pattern TABLE = Pattern.compile("\\s*\\[([^\\[\\]]+)].*");
     private static final Pattern TABLE_OF_ARRAY = Pattern.compile("\\s*\\[\\[([^\\[\\]]+)]].*");

@@ -5,7 +5,7 @@ import io.balsa.server.telemetry.tracing.TracingOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/// Reads the section `tracing`.
+/// Reads the `tracing` section.
 final class TracingConfigReader {
     private static final String ENDPOINT = "tracing.endpoint";
     private static final String SERVICE = "tracing.service_name";
@@ -36,7 +36,7 @@ final class TracingConfigReader {
                 return endpoint;
             }
         } catch (URISyntaxException _) {
-            // The next statement reports it.
+            // Reported below.
         }
         settings.complain(
                 ENDPOINT,

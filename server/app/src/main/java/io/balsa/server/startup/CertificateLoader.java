@@ -5,7 +5,7 @@ import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
 
-/// Opens the certificates of a port, which are checked for changes until the member ends.
+/// Loads a port's certificates, which are reloaded on change until the member stops.
 final class CertificateLoader {
     private CertificateLoader() {}
 
@@ -16,7 +16,7 @@ final class CertificateLoader {
             return parts.add(Credentials.open(name, files));
         } catch (TlsException broken) {
             throw new StartException(
-                    "no TLS for %s: %s".formatted(name, broken.getMessage()), broken);
+                    "cannot set up TLS for %s: %s".formatted(name, broken.getMessage()), broken);
         }
     }
 }

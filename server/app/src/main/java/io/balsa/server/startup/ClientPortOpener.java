@@ -63,12 +63,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Opens the APIs for clients, and the client port if there is one.
+/// Sets up the client APIs, and opens the client port if there is one.
 final class ClientPortOpener {
-    /// What etcd adds to the size of a request before it splits responses.
+    /// What etcd adds to the maximum request size to get the size of a watch fragment.
     private static final int FRAGMENT_MARGIN_BYTES = 512 << 10;
 
-    /// Election timeouts that streams go on for without a leader, as in etcd.
+    /// For how many election timeouts streams survive without a leader, as in etcd.
     private static final int ELECTIONS_WITHOUT_A_LEADER = 3;
 
     private final ServerConfig config;
@@ -79,7 +79,7 @@ final class ClientPortOpener {
     private final AtomicReference<Address> clientAddress;
     private final ClientUrls urls;
 
-    /// @param failure is told when the port cannot serve any more
+    /// @param failure completed when the port can no longer serve
     ClientPortOpener(
             ServerConfig config,
             OpenResources parts,
@@ -95,8 +95,8 @@ final class ClientPortOpener {
         this.urls = new ClientUrls(config, peerPort, clientAddress::get);
     }
 
-    /// Loads what only clients need, while the rest of the member starts. Wait for it before
-    /// [#open]: two threads that initialize the same classes can wait for each other.
+    /// Preloads client-only classes while the rest of the member starts. Wait for it before
+    /// [#open]: two threads that initialize the same classes can deadlock.
     static CompletableFuture<Void> loadLibraries() {
         return CompletableFuture.runAsync(
                 () -> {
@@ -109,9 +109,9 @@ final class ClientPortOpener {
                 Thread.ofPlatform().daemon().name("load-libraries")::start);
     }
 
-    /// What clients can reach.
+    /// The opened client APIs.
     ///
-    /// @param address the member's client address, with the actual port; 0 for none
+    /// @param address the member's client address, with the bound port; 0 for none
     record Opened(List<BindableService> services, Address address) {}
 
     Opened open(MemberServices services, ScheduledExecutorService clock) throws StartException {
@@ -142,7 +142,7 @@ final class ClientPortOpener {
             clientAddress.set(config.http().listen().withPort(0));
         }
         readiness.follow(clock);
-        // They end before the port does.
+        // These close before the port does.
         List.<AutoCloseable>of(admin, services.watches(), readiness::end).forEach(parts::keep);
         return new Opened(grpc, clientAddress.get());
     }
@@ -168,7 +168,7 @@ final class ClientPortOpener {
         }
     }
 
-    /// Adds details to the errors of services, for clients of Balsa.
+    /// Adds error details for Balsa's own clients.
     private static List<BindableService> detailed(List<BindableService> services, V1Errors errors) {
         var details = new ErrorDetailInterceptor(errors);
         return services.stream()
@@ -210,8 +210,8 @@ final class ClientPortOpener {
                 .toList();
     }
 
-    /// Has this member heard from a leader lately? Members that may not campaign name the last one
-    /// for ever.
+    /// Whether this member has heard from a leader recently. A member that cannot campaign keeps
+    /// reporting the last leader indefinitely.
     private boolean hasLeader(RaftState state) {
         return state.leader() != null
                 && state.leaderContactAgeNanos() <= config.timing().electionMinNanos();
@@ -247,7 +247,7 @@ final class ClientPortOpener {
 
     private HttpHandler http(MemberServices services, List<BindableService> etcd) {
         if (!config.http().enabled()) {
-            var off = HttpResponse.error(404, "HTTP is switched off here (http.enabled)");
+            var off = HttpResponse.error(404, "HTTP is disabled on this member (http.enabled)");
             return _ -> CompletableFuture.completedStage(off);
         }
         var self =

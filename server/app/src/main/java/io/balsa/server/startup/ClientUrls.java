@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Where clients reach the members.
+/// The client URLs of the members.
 ///
-/// @param own the address of this member's client port, as soon as it is open
+/// @param own the address of this member's client port, once it is open
 record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own) {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
 
@@ -43,8 +43,7 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
                 .or(() -> peerPort.transport().clientAddress(member).map(Address::of));
     }
 
-    /// These members as browsers name sites. An address that is only for this machine has two
-    /// names.
+    /// The web origins of these members. A loopback address has two.
     Set<String> sites(Collection<MemberId> members) {
         var sites = new TreeSet<String>();
         for (var member : members) {
@@ -58,7 +57,7 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
         return sites;
     }
 
-    /// The names under which this member listens, and under which the members know each other.
+    /// The host names that this member listens on, and those that the members know each other by.
     Set<String> hosts(Membership group) {
         var hosts = new TreeSet<String>();
         config.http().addresses().forEach(address -> hosts.add(address.host()));
@@ -75,8 +74,8 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
         return LOOPBACK.contains(host) ? LOOPBACK : Set.of(host);
     }
 
-    /// Where a page of this member may look for the group. That includes all ports on the machines
-    /// of the members: where one listens for clients may be unknown when the page is loaded.
+    /// The origins that this member's console may connect to. Includes all ports on the members'
+    /// hosts, because a member's client port may be unknown when the page loads.
     Set<String> reachable(Membership group) {
         var found = sites(group.members());
         for (var peer : group.addresses().values()) {

@@ -12,20 +12,20 @@ import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The id of a cluster, which its members compare: its name in the upper half, its first members in
-/// the lower half.
+/// The cluster id that members compare when they connect: a hash of the cluster name in the upper
+/// half, and of the initial members in the lower half.
 ///
-/// Each first member computes it from its own configuration. So members with different
-/// configurations have different ids and refuse each other. Later the id in the data directory is
-/// used, because the configured list may have been updated. Only the name must stay the same.
+/// Each initial member computes it from its own configuration, so members whose configurations
+/// differ reject each other. Later starts use the id in the data directory, because the peer list
+/// may have been updated. Only the name must stay the same.
 ///
-/// A member that joins may be told the id in place of the first members, which no member remembers.
+/// A joining member may be given the id instead of the initial members, which no member remembers.
 public final class ClusterId {
     private ClusterId() {}
 
-    /// The id to use for this member.
+    /// The effective id for this member.
     ///
-    /// @throws IOException when the id in the data directory cannot be read
+    /// @throws IOException if the id in the data directory cannot be read
     static long inForce(ServerConfig config) throws IOException {
         var configured = of(config);
         var kept = DataDirectory.clusterOf(config.node().dataDirectory()).orElse(configured);
@@ -51,7 +51,7 @@ public final class ClusterId {
         return ByteBuffer.wrap(Sha256.digest().digest(text.getBytes(UTF_8))).getInt();
     }
 
-    /// The first members with their addresses: the peers, and this member unless it joins later.
+    /// The initial members with their addresses: the peers, and this member unless it is joining.
     static SortedMap<MemberId, String> firstMembers(ServerConfig config) {
         var members = new TreeMap<MemberId, String>();
         if (!config.cluster().isJoining()) {

@@ -12,27 +12,25 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/// How long small durable writes take on a disk. Measured with a few writes, made as the log makes
-/// them.
+/// The latency of small synchronous writes, sampled by writing the way the Raft log does.
 ///
-/// @param writes the number of measured writes
-/// @param medianNanos the time that half of them did not exceed
-/// @param p99Nanos the time that 99 % of them did not exceed
+/// @param writes the number of samples
+/// @param medianNanos the median latency
+/// @param p99Nanos the 99th percentile latency
 record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
     private static final String FILE = "probe";
     private static final int WRITE_BYTES = 4 << 10;
     private static final int WRITES_MAX = 50;
     private static final int WRITES_MIN = 5;
 
-    /// Stops after this time. A fast disk is finished earlier, and a slow one is recognised by
-    /// then.
+    /// The sampling time. A fast disk finishes earlier, and a slow one is evident by then.
     private static final long NANOS_ENOUGH = MILLISECONDS.toNanos(100);
 
-    /// If a disk sometimes takes longer than this part of an election timeout, it will cause
-    /// elections under load.
+    /// A disk whose p99 latency exceeds this fraction of the election timeout causes elections
+    /// under load.
     private static final int PARTS_OF_ELECTION = 10;
 
-    /// Writes to `disk`, and leaves nothing behind.
+    /// Measures `disk`, and deletes the probe file.
     static DiskSyncLatency of(Disk disk, LongSupplier nanoClock) throws IOException {
         var nanos = new long[WRITES_MAX];
         var writes = 0;
@@ -54,26 +52,26 @@ record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
         return new DiskSyncLatency(writes, nanos[writes / 2], p99);
     }
 
-    /// So slow that voters would replace a leader that waits for its disk. One slow write does not
-    /// show that: the machine may have paused.
+    /// Whether voters would replace a leader during a typical fsync. Uses the median, because a
+    /// single slow write may be a machine pause.
     boolean isTooSlowFor(long electionNanos) {
         return medianNanos > electionNanos;
     }
 
-    /// A warning about such a disk; null if it is fast enough.
+    /// A warning about a slow disk; null if it is fast enough.
     ///
-    /// @param electionNanos the shortest election timeout
+    /// @param electionNanos the minimum election timeout
     @Nullable String concern(long electionNanos) {
         if (p99Nanos <= electionNanos / PARTS_OF_ELECTION) {
             return null;
         }
-        return ("a write to it took %,d ms to be durable (the 99th percentile of %d), %s of"
-                        + " raft.election_timeout_ms, %d: use a faster disk, or raise that to %d or"
-                        + " more on all members")
+        return ("p99 fsync latency is %,d ms over %d writes, %s of"
+                        + " raft.election_timeout_ms (%d): use a faster disk, or raise the"
+                        + " timeout to at least %d on all members")
                 .formatted(
                         millis(p99Nanos),
                         writes,
-                        p99Nanos > electionNanos ? "more than all" : "more than a tenth",
+                        p99Nanos > electionNanos ? "more than 100%" : "more than 10%",
                         millis(electionNanos),
                         PARTS_OF_ELECTION * Math.max(1, millis(p99Nanos)));
     }

@@ -11,16 +11,16 @@ import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.util.stream.Stream;
 
-/// Distributes the file descriptors of the process. The log comes first, because a member whose log
-/// gets none must end. Connections get the rest.
+/// Budgets the file descriptors of the process. The log comes first, because a member that cannot
+/// open a segment must stop. Connections get the rest.
 ///
-/// @param max how many the process may open
-/// @param classes how many Java needs for its own files
+/// @param max the limit of the process
+/// @param classes how many the JVM needs for the class path
 record FileDescriptors(long max, int classes) {
-    /// For segments of the log, snapshots, event loops, and connections to other members.
+    /// For log segments, snapshots, event loops and peer connections.
     private static final int RESERVED = 96;
 
-    /// Fewer connections than this are useless.
+    /// The minimum number of connections for a useful member.
     private static final int CONNECTIONS_MIN = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileDescriptors.class);
@@ -46,23 +46,23 @@ record FileDescriptors(long max, int classes) {
         return max - classes - RESERVED;
     }
 
-    /// Warns if the process may open fewer than the configuration needs.
+    /// Warns if the limit is lower than the configuration needs.
     ///
-    /// @throws StartException when they are not even enough for a member without clients
+    /// @throws StartException if it is too low to run a member at all
     void check(ServerConfig config) throws StartException {
         var wanted = config.limits().port().connectionsMax();
         if (left() < CONNECTIONS_MIN) {
             throw new StartException(
-                    ("this process may open %,d files, and a member needs %,d at least: raise the"
-                                    + " limit (ulimit -n, LimitNOFILE)")
+                    ("the open file limit is %,d, but a member needs at least %,d:"
+                                    + " raise it (ulimit -n, LimitNOFILE)")
                             .formatted(max, classes + RESERVED + CONNECTIONS_MIN),
                     null);
         }
         if (clients(wanted) < wanted) {
             LOG.warn(
-                    "limits.connections_max is {}, but this process may open only {} files: it"
-                            + " takes {} connections of clients. Raise the limit (ulimit -n,"
-                            + " LimitNOFILE), or lower limits.connections_max",
+                    "limits.connections_max is {}, but the open file limit is {}:"
+                            + " accepting at most {} client connections. Raise the limit"
+                            + " (ulimit -n, LimitNOFILE), or lower limits.connections_max",
                     wanted,
                     max,
                     clients(wanted));
@@ -74,12 +74,12 @@ record FileDescriptors(long max, int classes) {
         return share(wanted, 5);
     }
 
-    /// The same for the peer port.
+    /// How many connections the peer port may accept.
     int peers(int wanted) {
         return share(wanted, 2);
     }
 
-    /// The same for the metrics port.
+    /// How many connections the metrics port may accept.
     int metrics(int wanted) {
         return share(wanted, 1);
     }

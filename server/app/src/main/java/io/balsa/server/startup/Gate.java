@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.ScheduledExecutorService;
 
-/// What stands between a member and its clients.
+/// The request pipeline, with the access control and login that the ports need as well.
 record Gate(Pipeline pipeline, AccessControl access, Login login) {
 
     /// @param timer runs short tasks
-    /// @param timeoutNanos how long a request may wait for its turn
+    /// @param timeoutNanos how long a request may wait for admission
     static Gate open(
             ServerConfig config,
             OpenResources parts,
@@ -53,7 +53,8 @@ record Gate(Pipeline pipeline, AccessControl access, Login login) {
         try {
             return file == null ? null : parts.add(AdminToken.open(file));
         } catch (TokenFile.UnusableException unusable) {
-            throw new StartException("no admin token: " + unusable.getMessage(), unusable);
+            throw new StartException(
+                    "cannot load the admin token: " + unusable.getMessage(), unusable);
         }
     }
 }

@@ -17,10 +17,10 @@ import io.grpc.BindableService;
 
 import java.util.List;
 
-/// Combines all families of HTTP routes.
+/// Registers all HTTP routes.
 ///
-/// @param etcd the gRPC services that are served as JSON, too
-/// @param showsMetrics does `GET /metrics` serve metrics, or only the state as JSON?
+/// @param etcd the gRPC services that the JSON gateway serves
+/// @param showsMetrics whether `GET /metrics` serves Prometheus metrics, or only the JSON state
 record HttpRouteTable(
         MemberServices services,
         List<BindableService> etcd,

@@ -18,8 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The folders for a member's log in its data directory: one for each kind. Only one has a log,
-/// unless a crash interrupted a change. Then both have the same one.
+/// The log directories in a data directory, one per log implementation. Only one holds a log,
+/// unless a crash interrupted a migration; then both hold the same log.
 public final class LogFolders {
     private static final String UNFINISHED = ".new";
     private static final String LEFT = ".old";
@@ -28,7 +28,7 @@ public final class LogFolders {
     private final DataDirectory directory;
     private final int segmentBytes;
 
-    /// @param segmentBytes the size of a file of a segmented log
+    /// @param segmentBytes the segment size of a segmented log
     public LogFolders(DataDirectory directory, int segmentBytes) {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
@@ -46,7 +46,7 @@ public final class LogFolders {
         return FileDisk.open(directory.subdirectory(name(LogKind.SEGMENTED)));
     }
 
-    /// The kind of the log that is there. If there is none, the kind that is wanted.
+    /// The kind of the existing log, or `wanted` if there is none.
     public LogKind present(LogKind wanted) throws IOException {
         var hasRocks = Files.exists(path(LogKind.ROCKSDB, ""));
         return hasRocks == hasSegments() ? wanted : hasRocks ? LogKind.ROCKSDB : LogKind.SEGMENTED;
@@ -56,9 +56,9 @@ public final class LogFolders {
         return Files.exists(path(LogKind.SEGMENTED, "")) && SegmentedLog.exists(segments());
     }
 
-    /// Opens nothing yet.
+    /// The files of a log, not yet opened.
     ///
-    /// @throws IOException when the library for this kind is missing
+    /// @throws IOException if the library for this kind is missing
     public LogFiles files(LogKind kind) throws IOException {
         return switch (kind) {
             case SEGMENTED -> new SegmentFiles(segments(), segmentBytes);
@@ -71,8 +71,8 @@ public final class LogFolders {
         return new RocksLogFiles(folder);
     }
 
-    /// Copies `log` into the folder of another kind. After a crash, the copy is complete or
-    /// missing.
+    /// Copies `log` into the directory of another kind. After a crash, the copy is either complete
+    /// or absent.
     void copy(LogStore log, LogKind kind) throws IOException {
         var unfinished = path(kind, UNFINISHED);
         FileDisk.deleteDirectory(unfinished);
@@ -103,7 +103,7 @@ public final class LogFolders {
         }
     }
 
-    /// Deletes logs of other kinds, and what a crash has left of them.
+    /// Deletes the logs of other kinds, and any remnants of an interrupted migration.
     void keepOnly(LogKind kept) throws IOException {
         for (var kind : LogKind.values()) {
             FileDisk.deleteDirectory(path(kind, UNFINISHED));

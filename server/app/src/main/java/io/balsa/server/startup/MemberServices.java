@@ -13,7 +13,7 @@ import io.balsa.server.telemetry.tracing.Tracing;
 
 import org.jspecify.annotations.Nullable;
 
-/// Everything that the ports of a member serve.
+/// The services behind a member's ports.
 ///
 /// @param disk checks the disk
 /// @param readiness checks whether a linearizable read can be served

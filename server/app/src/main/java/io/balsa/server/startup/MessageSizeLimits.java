@@ -3,24 +3,24 @@ package io.balsa.server.startup;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.server.config.ServerConfig;
 
-/// The largest messages inside a member. All follow from the largest request of a client.
+/// The internal message size limits, all derived from the maximum request size.
 final class MessageSizeLimits {
-    /// The largest overhead of a request, beside its keys and values.
+    /// The maximum overhead of a request, on top of its keys and values.
     private static final int OVERHEAD_BYTES = 512 << 10;
 
     private MessageSizeLimits() {}
 
-    /// The largest command, which is a client's request.
+    /// The maximum size of a command, which holds one client request.
     static int commandBytesMax(ServerConfig config) {
         return config.limits().requests().requestBytesMax() + OVERHEAD_BYTES;
     }
 
-    /// The largest command as JSON. In Base64, three bytes become four.
+    /// The maximum size of a command as JSON, where Base64 adds a third.
     static int jsonBytesMax(ServerConfig config) {
         return (int) Math.min(Integer.MAX_VALUE, 4L * commandBytesMax(config) / 3);
     }
 
-    /// The limits between members. A frame must have room for the largest command.
+    /// The limits of the peer transport. A frame must fit the largest command.
     static TransportLimits peerLimits(ServerConfig config) {
         var usual = TransportLimits.DEFAULT;
         return new TransportLimits(

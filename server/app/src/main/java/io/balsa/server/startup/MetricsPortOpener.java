@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.List;
 
-/// Opens the metrics port, if configured: for networks without access to clients' data, and for
-/// monitoring without a certificate. It never uses TLS.
+/// Opens the separate metrics port, if configured. It lets monitoring work without a client
+/// certificate and without network access to the data. It never uses TLS.
 record MetricsPortOpener(ServerConfig config, OpenResources parts) {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsPortOpener.class);
 

@@ -9,7 +9,7 @@ import io.balsa.raft.transport.protocol.TransportProtocol;
 
 import java.net.InetSocketAddress;
 
-/// For a member that is alone in its group: opens no socket, and reaches nobody.
+/// The transport of a standalone member: it opens no sockets and reaches no peers.
 final class NoConnections implements TransportProtocol {
     @Override
     public String name() {
@@ -53,7 +53,7 @@ final class NoConnections implements TransportProtocol {
 
             @Override
             public void write(OutboundFrame frame) {
-                // Lost, as on a connection that breaks.
+                // Dropped, as on a broken connection.
             }
 
             @Override

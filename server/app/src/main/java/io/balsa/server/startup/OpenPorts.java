@@ -2,10 +2,10 @@ package io.balsa.server.startup;
 
 /// Which ports a member opens.
 public enum OpenPorts {
-    /// One for clients, and one for other members.
+    /// The client port and the peer port.
     ALL,
-    /// One for other members. Clients are in the member's own process (`Server.services`).
+    /// Only the peer port. Clients are in-process (`Server.services`).
     FOR_MEMBERS,
-    /// None: the member is alone in its group, and its clients are in its own process.
+    /// None: the member is standalone, and its clients are in-process.
     NONE
 }

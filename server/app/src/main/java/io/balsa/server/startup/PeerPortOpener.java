@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.HashMap;
 
-/// Opens the port for other members.
+/// Opens the peer port.
 public final class PeerPortOpener {
     private PeerPortOpener() {}
 
-    /// An open port for other members.
+    /// An open peer port.
     ///
-    /// @param cluster the cluster's id
-    /// @param address the member's address for other members
-    /// @param transport knows the client addresses of other members
+    /// @param cluster the cluster id
+    /// @param address the member's advertised peer address
+    /// @param transport knows the client addresses of the peers
     record PeerPort(long cluster, Address address, SocketTransport transport) {}
 
     public static SocketTransport open(
@@ -65,7 +65,7 @@ public final class PeerPortOpener {
             advertise(transport, config, ports);
             return transport;
         } catch (IOException failure) {
-            throw StartExceptions.port("other members", listen, "node.listen_addr", failure);
+            throw StartExceptions.port("peers", listen, "node.listen_addr", failure);
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Checks the machine before a member starts: its data directory, the speed of its disk, and its
-/// ports. Reports everything that is wrong at once.
+/// Preflight checks before a member starts: its data directory, disk latency and ports. Reports all
+/// problems at once.
 final class Preflight {
     private static final Logger LOG = LoggerFactory.getLogger(Preflight.class);
 
@@ -36,7 +36,7 @@ final class Preflight {
         FileDescriptors.ofProcess().check(config);
         var preflight = new Preflight(config, System::nanoTime);
         var directory = preflight.openFolder(parts);
-        preflight.tryPort("other members", config.node().listen(), "node.listen_addr");
+        preflight.tryPort("peers", config.node().listen(), "node.listen_addr");
         preflight.tryPort("clients", config.http().listen(), "http.listen_addr");
         for (var address : config.http().additional()) {
             preflight.tryPort("clients", address, "http.additional_listen_hosts");
@@ -65,12 +65,12 @@ final class Preflight {
         }
     }
 
-    /// A full disk does not prevent the start: reads work, and writes will when there is space.
+    /// A full disk does not prevent startup: reads work, and writes resume when space is freed.
     void tryDisk(Disk disk) throws IOException {
         try {
             judge(DiskSyncLatency.of(disk, nanoClock));
         } catch (DiskFullException full) {
-            LOG.warn("{}; until then this member takes no writes", full.getMessage());
+            LOG.warn("{}; until then this member rejects writes", full.getMessage());
         }
     }
 
@@ -95,7 +95,7 @@ final class Preflight {
 
     private void tryPort(String whom, Address address, String key) {
         if (address.port() == 0) {
-            return; // Any that is free.
+            return; // An ephemeral port.
         }
         try (var socket = new ServerSocket()) {
             socket.bind(address.socketAddress());

@@ -35,32 +35,33 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Creates the data directory of a member of a new cluster from a snapshot.
+/// Restores a snapshot into the data directory of a member of a new cluster.
 ///
-/// Each first member is restored from the same snapshot, with its own configuration. They then
-/// begin with the same state, as if the first entry of the log had created it.
+/// Each initial member is restored from the same snapshot, with its own configuration. They then
+/// start with the same state, as if the first log entry had created it.
 public final class SnapshotRestore {
     private static final EntryId FIRST = new EntryId(1, 1);
 
-    /// Skipping stops well below the limit, so that backups of the new cluster can be restored.
+    /// Revision bumps stay well below the limit, so that backups of the new cluster can be
+    /// restored.
     private static final long SKIPPED_TO_MAX = SnapshotFile.REVISION_MAX / 2;
 
     private SnapshotRestore() {}
 
     /// How to restore a snapshot.
     ///
-    /// @param skippedRevisions 0 keeps revisions and history. Otherwise the store continues so many
-    ///   revisions later, and nothing before can be read. So clients that saw more than the
-    ///   snapshot has notice it
-    /// @param leaseGrace leases live at least so long if nobody renews them
+    /// @param skippedRevisions 0 keeps revisions and history. Otherwise the revision is bumped by
+    ///   this amount and all earlier ones are compacted, so that clients that saw newer data than
+    ///   the snapshot notice the restore
+    /// @param leaseGrace the minimum remaining TTL of restored leases
     public record Options(long skippedRevisions, Duration leaseGrace, Checksum checksum) {}
 
-    /// Creates the data directory that `config` names. It appears when it is complete.
+    /// Creates the configured data directory atomically.
     ///
-    /// @return the revision at which the new cluster begins
-    /// @throws StartException when the configuration or the directory does not fit; the message
-    ///   says what to do
-    /// @throws IOException when the snapshot cannot be read, or the directory cannot be written
+    /// @return the revision at which the new cluster starts
+    /// @throws StartException if the configuration or the directory is unsuitable; the message says
+    ///   what to do
+    /// @throws IOException if the snapshot cannot be read or the directory cannot be written
     public static long restore(Path file, ServerConfig config, Options options, Progress progress)
             throws StartException, IOException {
         var folder = config.node().dataDirectory().toAbsolutePath().normalize();
@@ -104,14 +105,15 @@ public final class SnapshotRestore {
             throws StartException, IOException {
         if (config.cluster().isJoining()) {
             throw new StartException(
-                    "a restored member is one of the first of its cluster: leave out cluster.join",
+                    "a restored member is an initial member of a new cluster: remove"
+                            + " cluster.join",
                     null);
         }
         if (snapshot.cluster() == ClusterId.of(config)) {
             throw new StartException(
-                    ("the snapshot is from this cluster itself. Its former members must never meet"
-                                    + " restored ones: give all restored members a new name with"
-                                    + " cluster.name, in place of %s")
+                    ("the snapshot was taken from this same cluster. Its old members"
+                                    + " must never connect to restored ones: set cluster.name on all"
+                                    + " restored members to something other than %s")
                             .formatted(config.cluster().name()),
                     null);
         }
@@ -119,7 +121,7 @@ public final class SnapshotRestore {
             try (var files = Files.list(folder)) {
                 if (files.findAny().isPresent()) {
                     throw new StartException(
-                            "there are files in %s: choose a new folder with node.data_dir"
+                            "%s is not empty: choose a new directory with node.data_dir"
                                     .formatted(folder),
                             null);
                 }
@@ -127,7 +129,8 @@ public final class SnapshotRestore {
         }
     }
 
-    /// The pairs pass through the member's own engine, so they need no more heap than it will.
+    /// The data passes through the member's own engine, so a restore needs no more heap than the
+    /// member will.
     private static void create(
             Path folder, StoreContent content, ServerConfig config, Progress progress)
             throws StartException, IOException {
@@ -157,7 +160,7 @@ public final class SnapshotRestore {
         }
     }
 
-    /// Tells about how much of the state is written.
+    /// Reports approximate progress while the state is written.
     private static final class ReportedOutput extends FilterOutputStream {
         private final long expectedBytes;
         private final Progress progress;
@@ -177,8 +180,8 @@ public final class SnapshotRestore {
         }
     }
 
-    /// The content of a snapshot, with more time for leases. If revisions are skipped, it has only
-    /// the latest pairs, at a later revision.
+    /// The content of a snapshot with extended leases. If revisions are skipped, it has only the
+    /// latest key-values, at the bumped revision.
     private record Changed(StoreContent content, long skippedRevisions, long leaseGraceMillis)
             implements StoreContent {
         @Override

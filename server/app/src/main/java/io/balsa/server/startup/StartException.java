@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why a member cannot start, in one line that says what to do.
+/// A member cannot start. The message has one line per problem, and says what to do.
 public final class StartException extends Exception {
     private static final long serialVersionUID = 1;
 

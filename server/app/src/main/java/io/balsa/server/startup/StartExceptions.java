@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Turns failures at the start into messages for the operator.
+/// Turns startup failures into messages for the operator.
 final class StartExceptions {
     /// The prefix that Netty's native transport adds to the system's message.
     private static final Pattern NATIVE_PREFIX =
@@ -24,8 +24,8 @@ final class StartExceptions {
 
     static StartException port(String whom, Address address, String key, IOException failure) {
         return new StartException(
-                ("cannot listen for %s at %s: %s; stop what uses the port, or choose another"
-                                + " address with %s")
+                ("cannot listen for %s at %s: %s; stop the process that uses the"
+                                + " port, or choose another address with %s")
                         .formatted(whom, address, deepest(failure), key),
                 failure);
     }
@@ -42,7 +42,7 @@ final class StartExceptions {
         return new StartException(String.valueOf(failure.getMessage()), failure);
     }
 
-    /// Several problems, one on each line.
+    /// Combines several problems, one per line.
     static StartException all(List<StartException> problems) {
         var lines = problems.stream().map(StartException::getMessage).collect(joining("\n"));
         return new StartException(lines, problems.getFirst());
@@ -51,9 +51,9 @@ final class StartExceptions {
     private static String reason(FileSystemException failure) {
         return switch (failure) {
             case AccessDeniedException _ -> "permission denied";
-            case FileAlreadyExistsException _ -> "there is a file in its place";
-            case NoSuchFileException _ -> "there is no such folder";
-            default -> requireNonNullElse(failure.getReason(), "it cannot be used");
+            case FileAlreadyExistsException _ -> "not a directory";
+            case NoSuchFileException _ -> "no such directory";
+            default -> requireNonNullElse(failure.getReason(), "unknown error");
         };
     }
 

@@ -46,7 +46,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /// Opens the parts of a member in order: storage, peer port, node, client port.
 public final class StartupSequence {
-    /// As in etcd, the time for a request in addition to two election timeouts.
+    /// The request timeout is this plus two election timeouts, as in etcd.
     private static final long PATIENCE_NANOS = SECONDS.toNanos(5);
 
     private final ServerConfig config;
@@ -64,17 +64,17 @@ public final class StartupSequence {
         this.ports = ports;
     }
 
-    /// Completes with the reason as soon as one of the parts cannot serve any more.
+    /// Completes with the cause as soon as any component can no longer serve.
     public CompletableFuture<Throwable> failure() {
         return failure;
     }
 
-    /// A member that serves its clients.
+    /// A member that is serving clients.
     ///
-    /// @param transport connects it with other members
+    /// @param transport connects it to its peers
     /// @param services its gRPC services for clients
-    /// @param clientAddress its address for clients, with the actual port; 0 for none
-    /// @param peerAddress the address where it listens for other members; its port is 0 for none
+    /// @param clientAddress its client address, with the bound port; 0 for none
+    /// @param peerAddress its peer listen address; the port is 0 for none
     public record OpenedMember(
             RaftNode<LazyResult> node,
             SocketTransport transport,
@@ -98,7 +98,7 @@ public final class StartupSequence {
                         .start(replica, disks, transport);
         var _ = node.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        // Closes after the client port, so no client waits for a request that is not repeated.
+        // Closes after the client port, so that no client waits for a retry that never runs.
         var clock = clock();
         var deadlines = deadlines(clock);
         var store = new ReplicatedStore(node, replica, deadlines, storeOptions(replica));
@@ -139,7 +139,7 @@ public final class StartupSequence {
         return clients;
     }
 
-    /// Starts what the member does regularly.
+    /// Starts the periodic background tasks.
     private void maintain(
             ReplicatedStore store,
             long cluster,
@@ -170,7 +170,7 @@ public final class StartupSequence {
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }
 
-    /// If only administrators may found a cluster, they are trusted to know that there is none.
+    /// If only administrators may bootstrap a cluster, they are trusted to know that none exists.
     private MembershipRequests membership(RaftNode<?> node, RequestDeadlines deadlines) {
         var admin = config.security().admin();
         var hasListened = new CompletableFuture<Boolean>();
@@ -192,7 +192,7 @@ public final class StartupSequence {
                 config.timing().electionMinNanos(), config.limits().store().leasesMax());
     }
 
-    /// A removed member gets no news. Clients should watch at another one.
+    /// A removed member receives no more changes, so clients must watch at another member.
     private static void endIfRemoved(WatchHub watches, RaftState state) {
         if (NotAMember.isOut(state)) {
             watches.close();
@@ -214,7 +214,7 @@ public final class StartupSequence {
                 : new CompositeObserver(metrics.observer(), tracing.entries());
     }
 
-    /// The address for other members.
+    /// The advertised peer address.
     private Address reached(Address listening) {
         var advertised = config.node().advertised();
         return advertised.port() == 0 ? advertised.withPort(listening.port()) : advertised;

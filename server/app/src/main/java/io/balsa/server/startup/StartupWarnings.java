@@ -14,22 +14,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Warns the operator, after the start, about problems of the configuration.
+/// Logs warnings about the configuration after startup.
 public final class StartupWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(StartupWarnings.class);
 
-    /// A cluster may be created long after its members were started.
+    /// A cluster may be bootstrapped long after its members have started.
     private static final Duration PATIENCE = Duration.ofDays(365);
 
     private static final String OPEN_PEERS =
-            "IN THE CLEAR: everybody who reaches %s can pretend to be a member and change all data."
-                    + " Set peer_tls.cert_file, peer_tls.key_file and peer_tls.trusted_ca_file, or"
-                    + " at least cluster.secret_file, or listen at 127.0.0.1 (node.listen_addr)";
+            "PLAINTEXT: anyone who can reach %s can impersonate a member and"
+                    + " modify all data. Set peer_tls.cert_file, peer_tls.key_file and"
+                    + " peer_tls.trusted_ca_file, or at least cluster.secret_file, or"
+                    + " listen on 127.0.0.1 (node.listen_addr)";
 
     private static final String READABLE_PEERS =
-            "IN THE CLEAR: everybody on the way between members and %s can read all data, and"
-                    + " change it. The shared secret only stops those who cannot read or change"
-                    + " this traffic. Set peer_tls.cert_file, peer_tls.key_file and"
+            "PLAINTEXT: anyone on the network path between peers and %s can"
+                    + " read and modify all data. The shared secret does not protect"
+                    + " against an attacker who can intercept this traffic. Set"
+                    + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
     private StartupWarnings() {}
@@ -39,13 +41,13 @@ public final class StartupWarnings {
         var idle = config.storage().idleKeys();
         if (!idle.isEmpty()) {
             LOG.info(
-                    "without effect until there is a storage engine that keeps data on disk: {}",
+                    "these settings have no effect with the configured storage" + " engine: {}",
                     String.join(", ", idle));
         }
         if (node.state().membership().isEmpty() && config.cluster().peers().isEmpty()) {
             LOG.info(
-                    "this member belongs to no cluster yet: add it to one, or set "
-                            + "cluster.bootstrap = true to create one");
+                    "this member is not part of a cluster yet: add it to one, or set"
+                            + " cluster.bootstrap = true to create one");
         }
         var move = move(config, node.state().membership());
         if (move != null) {
@@ -78,9 +80,9 @@ public final class StartupWarnings {
                 config.http().addresses().stream().filter(StartupWarnings::isReachable).findFirst();
         if (security.clients() == null && clients.isPresent()) {
             warnings.add(
-                    ("IN THE CLEAR: everybody who reaches %s can read and change all data, and"
-                                    + " everybody on the way can listen. Set tls.cert_file and"
-                                    + " tls.key_file, or listen at 127.0.0.1 (http.listen_addr)")
+                    ("PLAINTEXT: anyone who can reach %s can read and modify all data,"
+                                    + " and anyone on the network path can eavesdrop. Set tls.cert_file"
+                                    + " and tls.key_file, or listen on 127.0.0.1 (http.listen_addr)")
                             .formatted(clients.get()));
         }
         var peers = config.node().listen();
@@ -96,23 +98,26 @@ public final class StartupWarnings {
         return address == null || !address.isLoopbackAddress();
     }
 
-    /// A warning if the configured list of members differs from the log, which decides; null if it
-    /// agrees or is empty.
+    /// A warning if the configured members differ from the membership in the log, which is
+    /// authoritative; null if they agree or none are configured.
     static @Nullable String contradiction(ServerConfig config, Membership known) {
         var listed = ClusterId.firstMembers(config);
         var members = known.addresses();
         if (config.cluster().peers().isEmpty()
-                || config.cluster().isJoining() // It lists the first members, for good.
+                || config.cluster()
+                        .isJoining() // A joining member always lists the initial members.
                 || listed.equals(members)) {
             return null;
         }
-        return ("the configuration lists the members %s, but by the log of the cluster they are %s:"
-                        + " the log counts, and changes by commands such as 'balsa cluster move',"
-                        + " not by its members' configurations")
+        return ("the configuration lists the members %s, but the cluster"
+                        + " membership is %s: the membership in the Raft log is"
+                        + " authoritative; change it with commands such as 'balsa cluster"
+                        + " move', not by editing configuration files")
                 .formatted(listed, members);
     }
 
-    /// What an operator must do if this member is not at its address in the log; null if it is.
+    /// What the operator must do if this member's address differs from the one in the log; null if
+    /// it does not.
     static @Nullable String move(ServerConfig config, Membership known) {
         var self = config.node().id();
         var here = config.node().advertised();
@@ -120,8 +125,9 @@ public final class StartupWarnings {
         if (there == null || here.port() == 0 || there.equals(here.toString())) {
             return null;
         }
-        return ("by its log, the others look for this member at %s, but it is at %s: tell them with"
-                        + " 'balsa cluster move %s=%s', unless they know")
+        return ("the cluster membership has this member at %s, but it now"
+                        + " advertises %s: run 'balsa cluster move %s=%s' if you have not"
+                        + " done so yet")
                 .formatted(there, here, self, here);
     }
 }

@@ -17,10 +17,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Saves what a stopped member has: its newest snapshot, and all that its log holds after that.
+/// Saves the state of a stopped member: its latest snapshot plus the rest of its log.
 ///
-/// Some of the last entries may never have been committed. When the other members are lost for
-/// good, nobody can tell, and keeping them loses nothing that a client was promised.
+/// The last entries may never have been committed. If the other members are permanently lost there
+/// is no way to tell, and keeping them loses no acknowledged write.
 public final class StoppedMemberSnapshot {
     private static final int BYTES_AT_ONCE = 8 << 20;
 
@@ -33,9 +33,9 @@ public final class StoppedMemberSnapshot {
 
     /// Writes the data of a member in the format of `balsa snapshot save`.
     ///
-    /// @param data the data directory that `stores` are in
-    /// @param space for temporary files, if the member had its pairs on disk
-    /// @throws IOException when the data is missing or damaged, or cannot be read
+    /// @param data the data directory that holds `stores`
+    /// @param space for temporary files, if the member used the on-disk engine
+    /// @throws IOException if the data is missing, corrupt or unreadable
     public static void write(Path data, MemberStores stores, SortSpace space, OutputStream out)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();

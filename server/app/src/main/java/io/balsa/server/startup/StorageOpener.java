@@ -22,9 +22,10 @@ public final class StorageOpener {
 
     /// The open stores of a member.
     ///
-    /// @param cluster the cluster to which they belong
-    /// @param pairs the folder for pairs that are not in memory
-    /// @param claim closed if the member does not start, which unmarks a new data directory
+    /// @param cluster the cluster that they belong to
+    /// @param pairs the directory of the on-disk engine
+    /// @param claim closed if the member fails to start, which releases a newly initialized data
+    ///   directory
     public record Disks(
             long cluster, LogStore log, DiskSnapshots snapshots, Path pairs, Closeable claim) {}
 
@@ -43,7 +44,7 @@ public final class StorageOpener {
         }
     }
 
-    /// If the log is of another kind than the configuration says, it is copied first.
+    /// Migrates the log first if its kind differs from the configured one.
     private static MemberStores stores(ServerConfig config, DataDirectory directory)
             throws IOException {
         var logs = new LogFolders(directory, config.raft().segmentBytes());
@@ -53,7 +54,7 @@ public final class StorageOpener {
         var present = logs.present(wanted);
         logs.keepOnly(present);
         if (present != wanted) {
-            LOG.info("copying the log, which will be {} instead of {}", wanted, present);
+            LOG.info("migrating the Raft log to {} from {}", wanted, present);
             try (var stores = MemberStores.open(logs.files(present), snapshots, isRepairing)) {
                 logs.copy(stores.log(), wanted);
             }

@@ -14,12 +14,12 @@ import java.nio.file.Path;
 
 /// Creates the empty store, which the member then restores from its snapshot and its log.
 final class StoreOpener {
-    /// The folder of the engine in a data directory. It exists only if the pairs are on disk.
+    /// The on-disk engine's subdirectory in a data directory. It exists only with that engine.
     static final String FOLDER = "pairs-rocksdb";
 
     private StoreOpener() {}
 
-    /// @param folder for the engine's files. What an earlier run has left there is deleted
+    /// @param folder for the engine's files; anything left by a previous run is deleted
     static KvStore open(ServerConfig config, Path folder, OpenResources parts)
             throws StartException {
         try {
@@ -33,13 +33,13 @@ final class StoreOpener {
         }
     }
 
-    /// A store with its pairs in `folder`, which is empty or missing.
+    /// A store with its key-values in `folder`, which must be empty or absent.
     static KvStore onDisk(Path folder, boolean compresses, OpenResources parts) throws IOException {
         RocksLibrary.load();
         return new KvStore(parts.add(RocksPairs.create(folder, compresses)));
     }
 
-    /// Where a running member sorts its pairs.
+    /// Where a running member sorts key-values for a backup.
     static SortSpace sortSpace(ServerConfig config) {
         return config.storage().engine() == Engine.MEMORY
                 ? SortSpace.HEAP

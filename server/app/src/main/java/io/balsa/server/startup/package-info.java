@@ -1,6 +1,6 @@
-/// Starts a member: checks the machine, then opens all parts in order.
+/// Starts a member: runs the preflight checks, then opens all components in order.
 ///
-/// Start with [StartupSequence]. [Preflight] checks the machine first.
+/// Start with [StartupSequence] and [Preflight].
 @NullMarked
 package io.balsa.server.startup;
 

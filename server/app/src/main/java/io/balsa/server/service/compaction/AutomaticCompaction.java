@@ -21,16 +21,16 @@ public final class AutomaticCompaction {
     private final CompactionPolicy policy;
     private final ScheduledExecutorService clock;
 
-    // Only used by tasks of the clock.
+    // Confined to the scheduler thread.
     private boolean isBusy;
     private long measuredAt = -1;
     private Extent extent = new Extent(0, 0, 0);
 
     /// The size of the history.
     ///
-    /// @param isMore is there more memory to free before the size counts?
+    /// @param isMore whether more memory must be freed before the size is meaningful
     private record Measured(Extent extent, boolean isMore) {
-        /// Frees and measures at once, so that no compaction comes between.
+        /// Frees and measures in one step, so that no compaction can intervene.
         static Measured of(KvStore store) {
             var isMore = store.freeSome();
             return new Measured(Extent.of(store), isMore);
@@ -44,7 +44,7 @@ public final class AutomaticCompaction {
         this.clock = clock;
     }
 
-    /// Starts the checks, which end when the clock stops.
+    /// Starts the periodic check, which runs until the scheduler shuts down.
     public static void start(
             ReplicatedStore store, Retention retention, ScheduledExecutorService clock) {
         var compaction = new AutomaticCompaction(store, retention, clock);
@@ -53,14 +53,14 @@ public final class AutomaticCompaction {
                         compaction::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
     }
 
-    /// Leaves the store alone if it has applied nothing since the last time.
+    /// Skips the measurement if nothing was applied since the last one.
     private void look() {
         if (isBusy) {
             return;
         }
         var applied = store.state().appliedIndex();
         if (applied == measuredAt) {
-            decide(); // Revisions also become too old without a change.
+            decide(); // Revisions age even without writes.
             return;
         }
         isBusy = true;

@@ -5,29 +5,28 @@ import io.balsa.kv.store.KvStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Decides up to which revision the history is compacted.
+/// Chooses the revision to compact the history at.
 ///
-/// The leader checks the limits for revisions and time. Each member checks its own memory, because
-/// one may have less than the others.
+/// The leader enforces retention by revisions and by time. Each member enforces its own memory
+/// limit, because it may have less memory than the others.
 public final class CompactionPolicy {
-    /// The number of samples during the retention time.
+    /// The number of samples per retention period.
     private static final int SAMPLES = 10;
 
-    /// The history may exceed its limit by this part before it is compacted, so that compactions
-    /// are rare.
+    /// The history may exceed its limit by one part in this many, so that compactions are rare.
     private static final int SLACK_PART = 10;
 
     private final Retention retention;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /// The limits of the history.
+    /// The history retention limits.
     ///
-    /// @param nanos the shortest time for which revisions are kept; `Long.MAX_VALUE` for ever
-    /// @param revisions the smallest number of revisions that are kept; `Long.MAX_VALUE` for all
-    /// @param bytes the largest memory of the history
+    /// @param nanos the minimum time that revisions are kept; `Long.MAX_VALUE` for unlimited
+    /// @param revisions the minimum number of revisions that are kept; `Long.MAX_VALUE` for all
+    /// @param bytes the maximum memory of the history
     public record Retention(long nanos, long revisions, long bytes) {}
 
-    /// The latest revision at some time.
+    /// The latest revision at a point in time.
     private record Sample(long nanos, long revision) {}
 
     /// The size of the history.
@@ -47,15 +46,14 @@ public final class CompactionPolicy {
         this.retention = retention;
     }
 
-    /// The revision at which to compact the store. Nothing is to be done if it is compacted
-    /// already.
+    /// The revision to compact at. The store may already be compacted that far.
     long target(Extent extent, long now, boolean isLeader) {
         var target = isLeader ? Math.max(byRevisions(extent), byTime(extent, now)) : 0;
         return Math.max(target, byMemory(extent));
     }
 
-    /// The size of single revisions is not known, so the older half is removed, if necessary
-    /// several times.
+    /// The sizes of individual revisions are unknown, so the older half is removed, repeatedly if
+    /// necessary.
     private long byMemory(Extent extent) {
         return extent.bytes() > retention.bytes()
                 ? extent.first() + Math.ceilDiv(extent.revision() - extent.first(), 2)

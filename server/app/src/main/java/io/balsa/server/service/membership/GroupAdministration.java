@@ -34,21 +34,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// A member's group, for administration: its members, its leader and its state.
+/// Administers the cluster through this member: its membership, leadership and state.
 ///
-/// Answers are futures that fail with a [RequestFailure]. If there is no leader, or another change
-/// is in progress, a request is repeated until its time is up. Nothing here blocks.
+/// Futures fail with a [RequestFailure]. While there is no leader or another change is in progress,
+/// a request is retried until it times out. Nothing here blocks.
 public final class GroupAdministration {
     private final RaftNode<?> node;
     private final RequestDeadlines deadlines;
 
-    /// The group of `node`.
+    /// The cluster of `node`.
     public GroupAdministration(RaftNode<?> node, RequestDeadlines deadlines) {
         this.node = node;
         this.deadlines = deadlines;
     }
 
-    /// The state of the group, as this member knows it.
+    /// The state of the cluster, as this member knows it.
     public RaftState state() {
         return node.state();
     }
@@ -59,15 +59,15 @@ public final class GroupAdministration {
         return node.watch(listener);
     }
 
-    /// Has this member received a Raft message since it started?
+    /// Whether this member has received a Raft message since startup.
     public boolean wasContacted() {
         return node.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0;
     }
 
-    /// Creates a group. Completes when this member has the membership on its disk and, if it is
-    /// alone, leads.
+    /// Bootstraps a cluster. Completes when this member has persisted the membership and, if it is
+    /// the only voter, has become the leader.
     ///
-    /// @param first the voters with their addresses, including this member
+    /// @param first the initial voters with their addresses, including this member
     public CompletableFuture<MembershipEntry> found(SortedMap<MemberId, String> first) {
         try {
             MemberAddressCheck.check(first);
@@ -83,9 +83,9 @@ public final class GroupAdministration {
         return explained(settled.thenApply(RaftState::effective));
     }
 
-    /// Changes the group. Completes with the new membership.
+    /// Changes the cluster. Completes with the new membership.
     ///
-    /// @param isCancelled ends the retries
+    /// @param isCancelled stops the retries
     public CompletableFuture<MembershipEntry> ask(Conditional asked, BooleanSupplier isCancelled) {
         var changed =
                 new RetryingRequest<MembershipEntry, MembershipEntry>(
@@ -118,19 +118,19 @@ public final class GroupAdministration {
         if (state.role() instanceof Role.Leader) {
             return change(asked, state.effective());
         }
-        // What this member knows may be old, so it first learns what was committed.
+        // This member's state may be stale, so it catches up first.
         return node.read(Consistency.LINEARIZABLE, node::state)
                 .thenCompose(now -> change(asked, now.effective()));
     }
 
-    /// Requests the change that leads from `present` to what is asked for.
+    /// Proposes the change from `present` to the requested membership.
     private CompletableFuture<MembershipEntry> change(Conditional asked, MembershipEntry present) {
         var expected = asked.expected();
         if (expected != null && expected.index() > present.index()) {
             var reason = new ChangeRejection.InProgress(expected);
             return failedFuture(
                     new RaftException.ChangeRejected(
-                            reason, "this member does not know entry " + expected + " yet"));
+                            reason, "this member has not received entry " + expected + " yet"));
         }
         try {
             var change = MembershipChanges.of(asked.request(), present.membership());

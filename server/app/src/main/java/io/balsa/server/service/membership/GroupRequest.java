@@ -12,39 +12,39 @@ import org.jspecify.annotations.Nullable;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/// A request to change the members or the leader of the group. It is no error to ask for something
-/// that is already true.
+/// A request to change the cluster's membership or leader. Requesting a state that already holds is
+/// not an error.
 public sealed interface GroupRequest {
     /// Adds a learner, or changes the address of an existing one.
     ///
-    /// @param address its address for other members, as `host:port`
-    /// @param autoPromote make it a voter when it is up to date
-    /// @param patienceNanos how long to wait until it is up to date before answering; 0 answers as
+    /// @param address its peer address, as `host:port`
+    /// @param autoPromote whether to promote it to voter once it has caught up
+    /// @param patienceNanos how long to wait for it to catch up before responding; 0 responds as
     ///   soon as it is a member
     record AddLearner(MemberId member, String address, boolean autoPromote, long patienceNanos)
             implements GroupRequest {
-        /// How long to wait until the member has caught up, if the client does not say.
+        /// The default time to wait for the learner to catch up.
         public static final long PATIENCE_NANOS = SECONDS.toNanos(60);
     }
 
-    /// Adds a learner with an id that no member has had.
+    /// Adds a learner with a new, never used id.
     ///
-    /// @param address its address for other members, as `host:port`
-    /// @param autoPromote make it a voter when it is up to date
+    /// @param address its peer address, as `host:port`
+    /// @param autoPromote whether to promote it to voter once it has caught up
     record AddNewMember(String address, boolean autoPromote) implements GroupRequest {}
 
-    /// Makes learners voters, each when it is up to date.
+    /// Promotes learners to voters, each once it has caught up.
     record Promote(SortedSet<MemberId> learners) implements GroupRequest {
         public Promote {
             learners = unmodifiableSortedSet(learners);
         }
     }
 
-    /// Replaces all voters by these.
+    /// Replaces the set of voters.
     ///
     /// @param voters the voters with their addresses; an address may be empty for an existing
     ///   member
-    /// @param retain keep the other voters as learners
+    /// @param retain whether to keep the former voters as learners
     record ReplaceVoters(SortedMap<MemberId, String> voters, boolean retain)
             implements GroupRequest {
         public ReplaceVoters {
@@ -73,13 +73,13 @@ public sealed interface GroupRequest {
     /// @param to the next leader; null for the voter with the longest log
     record Transfer(@Nullable MemberId to) implements GroupRequest {}
 
-    /// Carries `request` out, or refuses it if it would have to wait for a member.
+    /// Executes `request`, or rejects it if it would have to wait for a member.
     record Immediate(GroupRequest request) implements GroupRequest {}
 
-    /// A request, possibly conditional on the present membership.
+    /// A request, optionally conditional on the current membership.
     ///
-    /// @param expected the entry of the expected membership; if another one is in force, the
-    ///   request is refused. Null for any
+    /// @param expected the entry of the expected membership; if another is in effect, the request
+    ///   is rejected. Null for any
     record Conditional(GroupRequest request, @Nullable EntryId expected) {}
 
     /// The request without a condition.

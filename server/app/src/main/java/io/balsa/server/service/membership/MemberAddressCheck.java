@@ -10,7 +10,7 @@ import io.balsa.server.service.request.RequestFailure;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Checks addresses before they enter the log, where a wrong one would be hard to correct.
+/// Validates peer addresses before they enter the log, where a wrong one is hard to correct.
 final class MemberAddressCheck {
     private MemberAddressCheck() {}
 
@@ -21,7 +21,7 @@ final class MemberAddressCheck {
     }
 
     /// Checks that no other member has one of these addresses. Two members at one address would
-    /// hide each other.
+    /// shadow each other.
     static void checkFree(SortedMap<MemberId, String> moved, Membership membership)
             throws RequestFailure {
         var all = new TreeMap<>(membership.addresses());
@@ -33,7 +33,7 @@ final class MemberAddressCheck {
                     throw RequestFailure.ofChange(
                             new RaftException.ChangeRejected(
                                     new ChangeRejection.MemberExists(other.getKey()),
-                                    "the group has member %s at %s; remove or move that one first"
+                                    "member %s already has the address %s; remove or move it first"
                                             .formatted(other.getKey(), other.getValue())));
                 }
             }
@@ -47,11 +47,12 @@ final class MemberAddressCheck {
             if (address.port() != 0 && !address.isWildcard()) {
                 return;
             }
-            problem = "\"%s\" does not say where others reach it".formatted(text);
+            problem = "\"%s\" is not an address that peers can connect to".formatted(text);
         } catch (IllegalArgumentException broken) {
             problem = String.valueOf(broken.getMessage());
         }
         throw RequestFailure.refused(
-                FailureCategory.INVALID, "the address of member %s: %s".formatted(member, problem));
+                FailureCategory.INVALID,
+                "invalid address for member %s: %s".formatted(member, problem));
     }
 }

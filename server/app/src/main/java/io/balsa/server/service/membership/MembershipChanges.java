@@ -22,11 +22,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Converts a request into a [MembershipChange], given the present membership.
+/// Converts a request into a [MembershipChange], given the current membership.
 final class MembershipChanges {
     private MembershipChanges() {}
 
-    /// @throws RequestFailure when the request is invalid
+    /// @throws RequestFailure if the request is invalid
     static MembershipChange of(GroupRequest request, Membership membership) throws RequestFailure {
         return switch (request) {
             case AddLearner learner -> learner(learner, membership);
@@ -38,7 +38,9 @@ final class MembershipChanges {
             case Remove(var members) -> removal(members, membership);
             case Move(var addresses) -> move(addresses, membership);
             case Immediate(var inner) -> new MembershipChange.Immediate(of(inner, membership));
-            case Transfer _ -> throw new IllegalArgumentException("a transfer changes no members");
+            case Transfer _ ->
+                    throw new IllegalArgumentException(
+                            "a leadership transfer is not a membership change");
         };
     }
 
@@ -63,7 +65,7 @@ final class MembershipChanges {
             }
             throw RequestFailure.refused(
                     FailureCategory.REFUSED,
-                    "member %s votes, and the group has it at %s; if it is at %s now, move it"
+                    ("member %s is already a voter at %s; if its address is now %s," + " move it")
                             .formatted(member, known, learner.address()));
         }
         var add = new MembershipChange.AddLearners(moved, learner.autoPromote());
@@ -93,7 +95,8 @@ final class MembershipChanges {
             if (address.isEmpty()) {
                 throw RequestFailure.refused(
                         FailureCategory.UNKNOWN_MEMBER,
-                        "the group has no member %s yet: add it as a learner, with its address"
+                        ("the cluster has no member %s yet: add it as a learner, with its"
+                                        + " address")
                                 .formatted(member));
             }
             if (!given.isEmpty()) {
@@ -104,7 +107,7 @@ final class MembershipChanges {
         return reached;
     }
 
-    /// Removing a removed member is no error. Removing one that never existed is.
+    /// Removing an already removed member succeeds. Removing one that never existed is an error.
     private static MembershipChange removal(SortedSet<MemberId> members, Membership membership)
             throws RequestFailure {
         var voters = new TreeSet<MemberId>();
@@ -116,7 +119,7 @@ final class MembershipChanges {
                 learners.add(member);
             } else if (!membership.retired().contains(member)) {
                 throw RequestFailure.refused(
-                        FailureCategory.UNKNOWN_MEMBER, "the group has no member " + member);
+                        FailureCategory.UNKNOWN_MEMBER, "the cluster has no member " + member);
             }
         }
         return new MembershipChange.Batch(

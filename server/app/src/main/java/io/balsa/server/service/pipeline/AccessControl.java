@@ -22,26 +22,27 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 
-/// Decides who a client is, whose budget it uses, and whether it may make a request. Thread-safe.
+/// Decides who a client is, whose budget it is charged to, and whether it may make a request.
+/// Thread-safe.
 public record AccessControl(
         ReplicatedStore store, Authenticator authenticator, AdminPolicy adminPolicy)
         implements CallClassifier {
 
-    /// Whoever has one IPv6 address usually has all that begin with the same 64 bits.
+    /// A client with one IPv6 address usually controls the whole /64.
     private static final int NETWORK_BYTES = 8;
 
     Identity identify(Credentials credentials) {
         return authenticator.identify(store.auth(), credentials.token(), credentials.session());
     }
 
-    /// Do the users that this member has applied say anything about who may call the endpoint?
+    /// Whether this member's auth state is recent enough to authorize calls of the endpoint.
     boolean canDecide(Endpoint endpoint) {
         return store.hasCaughtUp()
                 || (endpoint.access() == Endpoint.Access.BOOTSTRAP
                         && NotAMember.isBlank(store.state()));
     }
 
-    /// Why the client may not make a request, by what this member has applied; null if it may.
+    /// Why the client may not make a request, according to this member's state; null if it may.
     @Nullable RequestFailure refusal(Endpoint endpoint, Identity client, Requirement ofRequest) {
         var users = store.auth();
         return switch (endpoint.access()) {
@@ -69,8 +70,9 @@ public record AccessControl(
         return problem == null ? null : RequestFailure.of(problem);
     }
 
-    /// Whose budgets a client uses: its user's. Without a user, those of its network while
-    /// authentication is disabled, and otherwise those that all unauthenticated clients share.
+    /// Whose budgets a client is charged to: its user's. A client without a user is charged to its
+    /// network while authentication is disabled, and otherwise to the budgets that all
+    /// unauthenticated clients share.
     Object owner(Identity client, @Nullable SocketAddress address) {
         var users = store.auth();
         if (client.principal() instanceof Principal.User(var name, _)

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What the audit log says about a request. It never includes values or passwords.
+/// What the audit log records about a request. It never includes values or passwords.
 ///
-/// @param isChange may the request change something?
-/// @param description is called only if a line is written. Its length is bounded
+/// @param isChange whether the request may modify state
+/// @param description evaluated only if a line is written. Its length is bounded
 public record AuditEvent(boolean isChange, Supplier<String> description) {
-    /// Longer keys and texts are cut off.
+    /// Longer keys and strings are truncated.
     private static final int CHARACTERS_MAX = 256;
 
-    /// The reads of a transaction that are listed. All of its writes are.
+    /// How many of a transaction's reads are listed. Writes are always listed.
     private static final int READS_MAX = 8;
 
     /// A change, such as `change("remove member", id)`.
@@ -50,7 +50,7 @@ public record AuditEvent(boolean isChange, Supplier<String> description) {
                     "grant lease %x for %d ms".formatted(id, millis);
             case Command.RevokeLease(var id) -> "revoke lease %x".formatted(id);
             case Command.RefusePuts(var isRefusing) ->
-                    (isRefusing ? "raise" : "clear") + " the alarm NOSPACE";
+                    (isRefusing ? "raise" : "clear") + " the NOSPACE alarm";
             case Command.ChangeAuth(var change) -> text(change);
             default -> command.getClass().getSimpleName();
         };

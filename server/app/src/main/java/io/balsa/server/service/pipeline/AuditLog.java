@@ -17,24 +17,23 @@ import org.slf4j.event.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Logs who requested what, from where, and what became of it. Thread-safe.
+/// Logs who requested what, from where, and with what outcome. Thread-safe.
 ///
-/// These are lines of the logger `audit`: changes and refusals at level `INFO`, reads at `DEBUG`. A
-/// refusal costs its client nothing, so each owner gets only so many lines for them. Otherwise a
-/// flood would push the lines of changes out of the log.
+/// Writes to the `audit` logger: changes and rejections at `INFO`, reads at `DEBUG`. A rejection
+/// costs the client nothing, so rejections are rate-limited per owner. Otherwise a flood of them
+/// could crowd out the records of changes.
 final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger("audit");
 
-    /// An owner may have 1,000 refusals logged at once, and 50 per second after that.
+    /// Each owner may log a burst of 1,000 rejections, and 50 per second after that.
     private static final long REFUSAL_NANOS = MILLISECONDS.toNanos(20);
 
     private static final int REFUSALS_AT_ONCE = 1_000;
 
-    /// A longer description continues in further lines, so that lines that wait take little memory.
+    /// A longer description is split across lines, which bounds the memory of queued lines.
     private static final int LINE_CHARACTERS_MAX = 4_000;
 
-    /// What an owner's descriptions have beyond so many characters is paced to a million per
-    /// second.
+    /// Characters beyond this many per description are limited to a million per second per owner.
     private static final int FREE_CHARACTERS = 400;
 
     private static final long CHARACTER_NANOS = 1_000;
@@ -60,8 +59,8 @@ final class AuditLog {
         }
     }
 
-    /// For how many nanoseconds a request that has ended keeps its part of the caller's budget. So
-    /// a client with long descriptions is slowed down before the log must drop lines.
+    /// For how many nanoseconds a finished request keeps its share of the caller's budget. This
+    /// throttles a client with long descriptions before the log has to drop lines.
     long pauseNanos(Call call, @Nullable AuditEvent event) {
         return event != null && LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)
                 ? volume.charge(call.owner(), 0, System.nanoTime())
@@ -78,7 +77,10 @@ final class AuditLog {
         } else if (refusals.tryCharge(payer(call, failure), REFUSAL_NANOS, System.nanoTime())) {
             var count = omitted.getAndSet(0);
             if (count > 0) {
-                LOG.info("{} refusals were not logged, because their clients had too many", count);
+                LOG.info(
+                        "{} rejected requests were not logged because their clients"
+                                + " exceeded the rate limit",
+                        count);
             }
             log(Level.INFO, call, AuditEvent.text(describe(call, event)), outcome(failure));
         } else {
@@ -86,7 +88,8 @@ final class AuditLog {
         }
     }
 
-    /// Nobody can hide wrong passwords behind other refusals. The hashing limits their rate.
+    /// Failed logins have their own rate limit, so that other rejections cannot hide them. Password
+    /// hashing already bounds their rate.
     private static Object payer(Call call, Throwable failure) {
         return call.endpoint().access() == Endpoint.Access.LOGIN
                         && !(failure instanceof RequestFailure)
@@ -94,7 +97,7 @@ final class AuditLog {
                 : call.owner();
     }
 
-    /// Describes a request now, so that the apply thread need not when the request ends.
+    /// Formats the description now, so that the apply thread need not when the request completes.
     static <T> Request<T> describeAhead(Request<T> request) {
         var event = request.event();
         if (event == null || !LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)) {
@@ -111,10 +114,10 @@ final class AuditLog {
             }
             if (known.category() == FailureCategory.INVALID
                     && RequestFailure.problem(known) == null) {
-                return "refused: invalid request"; // The message may quote a value.
+                return "rejected: invalid request"; // The message may quote a value.
             }
         }
-        return "refused: " + AuditEvent.text(String.valueOf(failure.getMessage()));
+        return "rejected: " + AuditEvent.text(String.valueOf(failure.getMessage()));
     }
 
     private static String describe(Call call, @Nullable AuditEvent event) {

@@ -23,10 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /// One call of an [Endpoint] by a client: an RPC, which may be a stream of many requests, or an
-/// HTTP request. It is what an action knows about its caller. Thread-safe.
+/// HTTP request. It is all that an action knows about its caller. Thread-safe.
 ///
-/// The client is authenticated once, when the call begins. So a stream outlives its token, as in
-/// etcd. But its principal is void as soon as the user's password changes.
+/// The client is authenticated once, when the call starts, so a stream outlives its token, as in
+/// etcd. Its principal becomes invalid as soon as the user's password changes, however.
 public final class Call implements Caller {
     private static final Object IN_PROCESS = new Object();
 
@@ -38,10 +38,10 @@ public final class Call implements Caller {
     private volatile Identity identity;
     private volatile Claimant claimant;
 
-    /// How a call has arrived.
+    /// How a call arrived.
     ///
-    /// @param eventLoop of its connection; null for a client in this process
-    /// @param isBinary are small responses so cheap to encode that the apply thread may do it?
+    /// @param eventLoop of its connection; null for an in-process client
+    /// @param isBinary whether small responses are cheap enough to encode on the apply thread
     public record Transport(
             Credentials credentials,
             RequestMemory memory,
@@ -62,7 +62,7 @@ public final class Call implements Caller {
         this.claimant = claimantOf(identity);
     }
 
-    /// Health checks never have a user, and must not wait for others who have none.
+    /// Health checks never have a user, and must not queue behind other anonymous clients.
     private Claimant claimantOf(Identity client) {
         return endpoint.work() == Work.PROBE
                 ? networkClaimant()
@@ -70,7 +70,7 @@ public final class Call implements Caller {
                         pipeline.access().owner(client, address()), connection(), cancellation);
     }
 
-    /// Looks at the credentials again, after the member has caught up.
+    /// Checks the credentials again after the member has caught up.
     void reauthenticate() {
         if (identity.token() == Identity.Token.INVALID) {
             identity = pipeline.access().identify(transport.credentials());
@@ -83,7 +83,7 @@ public final class Call implements Caller {
         return identity.principal();
     }
 
-    /// Whose budgets the call uses. Equal objects are the same owner.
+    /// Whose budgets the call is charged to. Equal objects are the same owner.
     public Object owner() {
         return claimant.owner();
     }
@@ -93,12 +93,12 @@ public final class Call implements Caller {
         return requireNonNullElse(address(), IN_PROCESS);
     }
 
-    /// The caller in a queue in which networks take turns, whoever their users are.
+    /// The caller's identity in a queue that is shared fairly among networks, regardless of user.
     public Claimant networkClaimant() {
         return new Claimant(AccessControl.network(address()), connection(), cancellation);
     }
 
-    /// The caller in a queue in which owners take turns.
+    /// The caller's identity in a queue that is shared fairly among owners.
     public Claimant claimant() {
         return claimant;
     }
@@ -117,13 +117,14 @@ public final class Call implements Caller {
         return transport.eventLoop();
     }
 
-    /// Admits and executes a step of a request that is authorized already. The store checks the
-    /// caller's permission for it.
+    /// Admits and executes one step of an already authorized request. The store checks the caller's
+    /// permission for the step.
     public <T> CompletableFuture<T> run(Request<T> step) {
         return pipeline.run(this, step);
     }
 
-    /// Why the caller may no longer see changes of these keys, or null. Cheap. A refusal is logged.
+    /// Why the caller may no longer watch these keys, or null if it may. Cheap. A denial is
+    /// audited.
     public @Nullable Problem checkWatch(KeyRange keys) {
         return pipeline.checkWatch(this, keys);
     }
@@ -157,7 +158,7 @@ public final class Call implements Caller {
         }
     }
 
-    /// The client has cancelled the call, or disconnected.
+    /// Marks the call as cancelled: the client has cancelled it or disconnected.
     public void cancel() {
         cancellation.cancel();
     }
@@ -167,7 +168,7 @@ public final class Call implements Caller {
         return cancellation.isCancelled();
     }
 
-    /// Runs `listener` when the call is cancelled, or now if it is.
+    /// Runs `listener` when the call is cancelled, or immediately if it already is.
     public void onCancel(Runnable listener) {
         cancellation.onCancel(listener);
     }

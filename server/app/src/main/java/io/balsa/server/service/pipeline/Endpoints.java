@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What each RPC and route needs. A member does not start with one that is missing here.
+/// The requirements of every RPC and route. A member fails to start if it serves one that is
+/// missing here.
 ///
-/// The routes below `/v3` only translate: each of their requests calls an RPC, whose row applies.
-/// `/state` includes key-values only for a caller who may read all of them.
+/// The routes under `/v3` only translate: each request calls an RPC, whose row applies. `/state`
+/// includes key-values only for a caller that may read all of them.
 public final class Endpoints {
     /// The columns are those of [Endpoint].
     private static final String TABLE =
@@ -154,7 +155,7 @@ public final class Endpoints {
         return endpoint;
     }
 
-    /// Checks a library's service, whose calls do not pass the [Pipeline].
+    /// Checks a third-party service, whose calls bypass the [Pipeline].
     ///
     /// @throws IllegalStateException unless all of its methods are declared public
     public static BindableService requirePublic(BindableService service) {
@@ -167,7 +168,7 @@ public final class Endpoints {
         return service;
     }
 
-    /// Is this call a health check?
+    /// Whether a call is a health check.
     ///
     /// @param call the full name of a gRPC method, or an HTTP method and an actual path
     public static boolean isProbe(String call) {
@@ -176,7 +177,7 @@ public final class Endpoints {
                 || call.startsWith("GET /readyz/");
     }
 
-    /// Does this call renew leases?
+    /// Whether a call renews leases.
     ///
     /// @param call see [#isProbe]
     static boolean isRenewal(String call) {

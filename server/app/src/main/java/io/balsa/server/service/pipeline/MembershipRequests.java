@@ -12,11 +12,11 @@ import io.balsa.server.service.request.RequestFailure;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Creates the requests that change the members or the leader of the cluster, for all APIs.
+/// Creates the requests that change the cluster's membership or leader, for all APIs.
 ///
-/// @param isJoining is this member configured to join a cluster that exists (`cluster.join`)?
-/// @param hasListened completes when the members of a cluster that this member belongs to have had
-///   the time to contact it since it started
+/// @param isJoining whether this member is configured to join an existing cluster (`cluster.join`)
+/// @param hasListened completes once the peers of any cluster that this member belongs to have had
+///   time to contact it after startup
 public record MembershipRequests(
         GroupAdministration group, boolean isJoining, CompletableFuture<?> hasListened) {
 
@@ -26,11 +26,11 @@ public record MembershipRequests(
                 .loggedAs(AuditEvent.change("change the cluster:", change.request()));
     }
 
-    /// Founds a cluster.
+    /// Bootstraps a cluster.
     ///
-    /// A member that joins, or whose disk was wiped, is as empty as a new one, and does not know
-    /// its cluster's users. Nobody may make it the leader of another cluster, with its id and its
-    /// certificate. So it first listens for other members.
+    /// A member that is joining, or whose disk was wiped, is as empty as a new one and does not
+    /// know its cluster's users. No one must be able to make it the leader of a second cluster,
+    /// with its id and certificate. So it first waits to see whether peers contact it.
     ///
     /// @param voters with their peer addresses, including this member
     public Request<MembershipEntry> found(SortedMap<MemberId, String> voters) {
@@ -38,14 +38,14 @@ public record MembershipRequests(
                         call -> {
                             if (isJoining) {
                                 throw exists(
-                                        "this member joins a cluster that exists (cluster.join):"
-                                                + " add it there instead");
+                                        "this member is configured to join an existing cluster"
+                                                + " (cluster.join): add it there instead");
                             }
                             return group.state().lastEntry().index() == 0
                                     ? hasListened.thenCompose(_ -> foundUnlessKnown(call, voters))
                                     : group.found(voters);
                         })
-                .loggedAs(AuditEvent.change("found a cluster of", voters));
+                .loggedAs(AuditEvent.change("bootstrap a cluster of", voters));
     }
 
     private CompletableFuture<MembershipEntry> foundUnlessKnown(
@@ -56,8 +56,8 @@ public record MembershipRequests(
         return group.wasContacted()
                 ? failedFuture(
                         exists(
-                                "members of a cluster that exists have contacted this one: it"
-                                        + " cannot found another"))
+                                "members of an existing cluster have contacted this member: it"
+                                        + " cannot bootstrap another"))
                 : group.found(voters);
     }
 

@@ -19,33 +19,38 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
-/// The way of every request of every API: authenticate, validate, authorize, admit, execute, audit.
+/// The path of every request of every API: authenticate, validate, authorize, admit, execute,
+/// audit.
 ///
 /// An API only translates. It opens a [Call], which authenticates the client, and passes each
 /// message to [#serve] with a function that decodes it into a [Request]. The request's action is
-/// the only code of an API that has an effect, and only this class runs it.
+/// the only API code with side effects, and only this class runs it.
 ///
 /// **Invariants**
 ///
-/// - No action runs unless the row of its endpoint in [Endpoints] and its own requirement permit
-///   the caller.
-/// - Nothing is decided on the users of a member that has not caught up since it started. The
-///   request waits for that, or fails.
-/// - A change is decided on state at least as new as the request. For a command, every member
-///   decides again when it applies it. For anything else, such as a change of the membership, this
-///   member catches up first ([Endpoint.Freshness#LATEST]). A read is decided again on the state
+/// - No action runs unless both its endpoint's row in [Endpoints] and the request's own requirement
+///   permit the caller. Validation errors are reported only to an authorized caller.
+/// - A member that has not caught up since startup may hold arbitrarily old users and roles, so it
+///   authorizes nothing against them. The request waits for the catch-up, or fails.
+/// - A change is authorized against state at least as new as the request. Every member authorizes a
+///   command again when it applies it. For other changes, such as membership changes, this member
+///   first catches up ([Endpoint.Freshness#LATEST]). A read is authorized again against the state
 ///   that it reads.
-/// - A refusal is confirmed with the leader if there is one, because the permission may be newer
-///   than this member's state.
-/// - A request waits only behind requests of the same owner and kind of work ([Budgets]). One that
-///   is cancelled or times out while it waits is dropped.
+/// - If there is a leader, a denial is confirmed with a linearizable read, because the permission
+///   may have been granted after this member's state.
+/// - A request queues only behind requests of the same owner and work class ([Budgets]). If it is
+///   cancelled or times out while queued, it is dropped without running.
+/// - An admitted request holds its permit until its action completes, successfully or not.
 ///
-/// **Threads.** A request that waits for nothing passes all stages on the event loop of its
-/// connection, without a hand-over. After a wait it returns there. Expensive decoding and encoding
-/// run on a worker. The result may complete on the apply thread.
+/// **Threads.** The pipeline is thread-safe and never blocks. A request that does not have to wait
+/// runs all stages on its connection's event loop, without a thread hop; after a wait it resumes
+/// there. In-process calls resume on a virtual thread instead. Expensive decoding and encoding run
+/// on a worker. The result may complete on the apply thread, so whatever is chained to it must be
+/// cheap.
 ///
-/// **Crashes.** Nothing here is durable. A client that gets no response must assume that a write
-/// may have been applied, and the audit log has no line for it.
+/// **Crashes.** Nothing here is durable. A client that gets no response must assume that its write
+/// may have been applied. The audit record is written on completion, so a crash can lose the record
+/// of a write that was applied.
 public final class Pipeline {
     private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
 
@@ -61,7 +66,7 @@ public final class Pipeline {
         this.budgets = budgets;
     }
 
-    /// Decodes and validates a message. It has no other effect, because the caller is not
+    /// Decodes and validates a message. It must have no side effects, because the caller is not
     /// authorized yet.
     @FunctionalInterface
     public interface Decoder<T> {
@@ -71,7 +76,7 @@ public final class Pipeline {
         Request<T> decode() throws Exception;
     }
 
-    /// Begins a call, and authenticates its client.
+    /// Starts a call and authenticates its client.
     public Call open(Endpoint endpoint, Call.Transport transport) {
         var executor =
                 store.tracer()
@@ -80,15 +85,17 @@ public final class Pipeline {
                 this, endpoint, transport, executor, access.identify(transport.credentials()));
     }
 
-    /// Serves one request of a call. The future fails with a [RequestFailure], or with what the
+    /// Serves one request of a call. The future fails with a [RequestFailure], or with whatever the
     /// decoder or the action throws.
     ///
-    /// @param isCheap can an event loop decode the message?
+    /// @param isCheap whether the message is cheap enough to decode on an event loop
     public <T> CompletableFuture<T> serve(Call call, boolean isCheap, Decoder<T> decoder) {
         return validate(call, isCheap, decoder)
                 .thenCompose(request -> {
                     var event =
-                            request.event(); // A call that waits for long must not keep the rest.
+                            request
+                                    .event(); // Extracted so that a long-running call does not
+                                              // retain the whole request.
                     return authorize(call, request)
                             .thenCompose(_ -> admit(call, request))
                             .thenCompose(permit -> execute(call, request, permit))
@@ -96,7 +103,7 @@ public final class Pipeline {
                 });
     }
 
-    /// The stages for a step of a request that is authorized already.
+    /// Runs one step of an already authorized request.
     <T> CompletableFuture<T> run(Call call, Request<T> step) {
         return admit(call, step).thenCompose(permit -> execute(call, step, permit));
     }
@@ -137,7 +144,7 @@ public final class Pipeline {
                 : authorizeOnLatest(call, request, refusal);
     }
 
-    /// @param localRefusal stands if the member cannot catch up
+    /// @param localRefusal returned if the member cannot catch up
     private CompletableFuture<?> authorizeOnLatest(
             Call call, Request<?> request, @Nullable RequestFailure localRefusal) {
         return call.claimant()

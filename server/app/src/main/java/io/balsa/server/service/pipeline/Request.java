@@ -14,13 +14,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// What a client wants, whichever API it came through. Creating one has no effect: the [Pipeline]
-/// decides whether and when its action runs.
+/// A client request, independent of the API that it arrived through. Creating one has no effect:
+/// the [Pipeline] decides whether and when its action runs.
 ///
 /// @param <T> the result
-/// @param requirement what it needs in addition to what its [Endpoint] needs
-/// @param work null for that of its endpoint
-/// @param units how much of the budget for `work` it takes while its action runs
+/// @param requirement the permission it needs in addition to that of its [Endpoint]
+/// @param work its work class; null for that of its endpoint
+/// @param units how much of the budget for `work` it holds while its action runs
 /// @param event null to log the name of its endpoint
 public record Request<T>(
         Requirement requirement,
@@ -46,12 +46,12 @@ public record Request<T>(
         return new Request<>((_, _) -> null, null, 1, null, action);
     }
 
-    /// The same with a result that is cheap to compute.
+    /// Like [#of], for a result that is cheap to compute.
     public static <T> Request<T> immediate(Callable<T> result) {
         return of(_ -> completedFuture(result.call()));
     }
 
-    /// An invalid request. Only a caller who is authorized learns what is wrong with it.
+    /// An invalid request. Only an authorized caller learns what is wrong with it.
     public static <T> Request<T> invalid(Throwable reason) {
         return of(_ -> failedFuture(reason));
     }
@@ -73,7 +73,7 @@ public record Request<T>(
         return new Request<>(requirement, work, units, event, other);
     }
 
-    /// Encodes the result. A worker does that for a large [StoreAnswer]; any other result must be
+    /// Encodes the result. A large [StoreAnswer] is encoded on a worker; any other result must be
     /// cheap to encode.
     public <R> Request<R> map(Encoder<? super T, R> encoder) {
         return map(encoder, result -> !(result instanceof StoreAnswer answer) || answer.isSmall());
@@ -84,7 +84,8 @@ public record Request<T>(
         return map(encoder, _ -> false);
     }
 
-    /// Encodes the result, on a worker unless it is small. That is part of the request's budget.
+    /// Encodes the result, on a worker unless it is small. Encoding counts against the request's
+    /// budget.
     public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
         var isChange = event != null && event.isChange();
         return doing(call ->

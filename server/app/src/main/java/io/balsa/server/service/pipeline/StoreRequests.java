@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Creates the requests for the store, for all APIs: validates them, and says what they need and
-/// cost.
+/// Creates store requests for all APIs: validates them, and determines their required permissions
+/// and cost.
 ///
-/// @param listener is told the outcome of each request for keys
+/// @param listener notified of the outcome of each key-value request
 public record StoreRequests(
         ReplicatedStore store, RequestValidation validation, RequestListener listener) {
 
-    /// An operation on up to so many single keys is no [Work#RANGE].
+    /// An operation on at most this many single keys does not count as [Work#RANGE].
     private static final int FEW_KEYS = 16;
 
-    /// A range query, or a transaction that is read-only.
+    /// A range query or a read-only transaction.
     public Request<StoreAnswer> read(Operation query, Consistency consistency) {
         var problem = validation.problem(query);
         if (problem.isPresent()) {
@@ -108,8 +108,8 @@ public record StoreRequests(
                                         (_, failure) -> listener.onEnd(access, failure == null)));
     }
 
-    /// It keeps nothing of the operation, which may be huge. The message for one that is too large
-    /// names the limit.
+    /// Does not retain the operation, which may be huge. If it is too large, the error names the
+    /// limit.
     private Request<StoreAnswer> invalid(
             Access access, Problem problem, Supplier<Optional<SizeViolation>> size) {
         var violation =
@@ -143,7 +143,7 @@ public record StoreRequests(
         return range.isSingle() ? 1 : FEW_KEYS + 1;
     }
 
-    /// A command that is not an operation on keys. It takes the budget of its endpoint.
+    /// A command other than a key-value operation. It uses the budget of its endpoint.
     public Request<StoreAnswer> command(Command command) {
         return Request.of(call -> store.execute(call, command))
                 .requiring((authorization, principal) -> authorization.check(principal, command))

@@ -1,8 +1,8 @@
-/// The one way from any API to the member: authenticate, validate, authorize, admit, execute,
+/// The only path from an API into the member: authenticate, validate, authorize, admit, execute,
 /// audit.
 ///
-/// Start with [Pipeline]. [Endpoints] is the table of what each RPC and route needs. An API
-/// translates a message into a [Request], and has no other way to get something done.
+/// Start with [Pipeline]. [Endpoints] lists the requirements of every RPC and route. An API
+/// translates a message into a [Request], and has no other way to cause an effect.
 @NullMarked
 package io.balsa.server.service.pipeline;
 

@@ -1,7 +1,6 @@
 package io.balsa.server.service.request;
 
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,27 +8,29 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// On whose behalf the [ReplicatedStore] does something, and at whose expense. Thread-safe.
+/// The client on whose behalf a request runs, and whose budgets it is charged to. Thread-safe.
 public interface Caller {
     /// Whose permissions apply.
     Principal principal();
 
-    /// Has the client cancelled the request, or disconnected? Its remaining work is dropped then.
+    /// Whether the client has cancelled the request or disconnected. Its remaining work is then
+    /// dropped.
     boolean isCancelled();
 
-    /// The event loop of the client's connection; null for a client in this process.
+    /// The event loop of the client's connection; null for an in-process client.
     @Nullable Executor eventLoop();
 
-    /// Runs an expensive task on a worker thread, in the caller's turn. Fails with a
+    /// Runs an expensive task on a worker thread, scheduled fairly among callers. Fails with a
     /// [RequestFailure] if the task was dropped.
     <T> CompletableFuture<T> compute(Callable<T> task);
 
-    /// The same for encoding a result. A worker that has just computed it does that at once.
+    /// Like [#compute], for encoding a result. A worker that has just computed the result encodes
+    /// it immediately.
     <T> CompletableFuture<T> encode(Callable<T> task);
 
-    /// The same for the check of a transaction, which every member will repeat on its apply thread.
-    /// The caller pays for that, too.
+    /// Like [#compute], for the dry run of a transaction. Every member will repeat that work on its
+    /// apply thread, and the caller is charged for that too.
     ///
-    /// @param keys the most that the transaction may look at
+    /// @param keys the maximum number of keys that the transaction may visit
     <T> CompletableFuture<T> rehearse(long keys, Callable<T> task);
 }

@@ -6,37 +6,37 @@ import io.balsa.kv.store.model.Problem;
 public enum FailureCategory {
     /// The request is invalid.
     INVALID,
-    /// The request is larger than the group accepts.
+    /// The request is larger than the cluster accepts.
     TOO_LARGE,
     /// A number in the request, such as a revision, is out of range.
     OUT_OF_RANGE,
     /// The request needs something that does not exist, such as a lease.
     NOT_FOUND,
-    /// The present state of the store does not allow it: a lease exists already.
+    /// The request conflicts with the current state: for example, the lease already exists.
     CONFLICT,
-    /// The client did not say who it is, or could not prove it.
+    /// The client's credentials are missing or invalid.
     UNAUTHENTICATED,
     /// The client does not have the permission.
     PERMISSION_DENIED,
-    /// The session has expired, so nobody knows whether an earlier attempt was applied.
+    /// The session has expired, so it is unknown whether an earlier attempt was applied.
     SESSION_LOST,
     /// The log contains a command that this version cannot read.
     UNREADABLE_COMMAND,
-    /// The group has no such member, or the member does not have the required role.
+    /// The cluster has no such member, or the member does not have the required role.
     UNKNOWN_MEMBER,
-    /// The group already exists.
+    /// The cluster already exists.
     ALREADY_FOUNDED,
-    /// The present membership does not allow the change.
+    /// The current membership does not allow the change.
     REFUSED,
     /// No leader is known, or none was found in time.
     NO_LEADER,
-    /// Only the leader can do this, and another member leads.
+    /// Only the leader can do this, and this member is not the leader.
     NOT_LEADER,
     /// The leader changed during the request.
     LEADER_CHANGED,
-    /// The leader accepted the write, and then did not answer any more.
+    /// The leader accepted the write, and then stopped responding.
     LEADER_LOST,
-    /// A limit is reached, which the message names.
+    /// A limit was reached. The message names it.
     OVERLOADED,
     /// The leader's disk is full. Reads still work.
     DISK_FULL,

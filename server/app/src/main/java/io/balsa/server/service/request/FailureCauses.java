@@ -2,7 +2,7 @@ package io.balsa.server.service.request;
 
 import java.util.concurrent.CompletionException;
 
-/// Unwraps the exceptions with which futures fail when one depends on another.
+/// Unwraps the `CompletionException` that dependent futures fail with.
 public final class FailureCauses {
     private FailureCauses() {}
 

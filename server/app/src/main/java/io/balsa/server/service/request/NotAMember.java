@@ -6,23 +6,23 @@ import io.balsa.raft.node.RaftState;
 
 import org.jspecify.annotations.Nullable;
 
-/// The message for clients of a member that belongs to no group: waiting does not help, and this is
-/// what to do.
+/// The errors of a member that is not part of a cluster. Retrying does not help, so they tell the
+/// client what to do.
 public final class NotAMember {
     private static final String NO_GROUP =
-            "this member belongs to no group yet: found one with it (init), or have the leader of a"
-                    + " group add it as a learner";
+            "this member is not part of a cluster yet: bootstrap one (init),"
+                    + " or add it to an existing cluster as a learner";
 
     private static final String REMOVED =
-            "this member was removed from its group: ask another member";
+            "this member was removed from its cluster: use another member";
 
     private NotAMember() {}
 
-    /// Why a member in this state can never answer a write, a linearizable read or a change of the
-    /// group; null if it may be able to.
+    /// Why a member in this state can never serve a write, a linearizable read or a membership
+    /// change; null if it may be able to.
     ///
-    /// A member that knows a leader or any membership is just joining a group. A removed leader
-    /// continues until it has handed over.
+    /// A member that knows a leader or any membership is in the process of joining. A removed
+    /// leader keeps serving until it has transferred leadership.
     public static @Nullable String obstacle(RaftState state) {
         return switch (state.membershipStatus()) {
             case NOT_A_MEMBER ->
@@ -32,18 +32,19 @@ public final class NotAMember {
         };
     }
 
-    /// Has this member never heard of a cluster?
+    /// Whether this member has never been in contact with a cluster.
     public static boolean isBlank(RaftState state) {
         return NO_GROUP.equals(obstacle(state)) && state.term() == 0;
     }
 
-    /// Was this member removed, and leads no more?
+    /// Whether this member was removed and is not the leader anymore.
     public static boolean isOut(RaftState state) {
         return state.membershipStatus() == MembershipStatus.REMOVED
                 && !(state.role() instanceof Role.Leader);
     }
 
-    /// The same failure. If this member belongs to no group, the message says what to do.
+    /// Returns `failure`, with a message that says what to do if this member is not part of a
+    /// cluster.
     public static RequestFailure explain(
             RequestFailure failure, MembershipStatus membershipStatus) {
         if (failure.category() != FailureCategory.NO_LEADER

@@ -8,10 +8,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Ends requests whose time is up.
+/// Times out requests.
 ///
-/// Almost all requests finish long before that. So adding and removing one is cheap, and all open
-/// ones are checked some times a second. An idle member checks nothing.
+/// Almost all requests complete long before their deadline, so adding and removing one is cheap,
+/// and a sweep checks those in flight several times per second. An idle member does not sweep.
 public final class RequestDeadlines {
     private static final long LOOK_NANOS = 100_000_000;
 
@@ -20,10 +20,10 @@ public final class RequestDeadlines {
     private final ScheduledExecutorService clock;
     private final long patienceNanos;
 
-    /// Deadlines of the requests of one member.
+    /// Creates the deadlines for one member's requests.
     ///
     /// @param clock runs short tasks
-    /// @param patienceNanos the time for each request
+    /// @param patienceNanos the timeout of each request
     public RequestDeadlines(ScheduledExecutorService clock, long patienceNanos) {
         this.clock = clock;
         this.patienceNanos = patienceNanos;
@@ -34,7 +34,7 @@ public final class RequestDeadlines {
         return patienceNanos;
     }
 
-    /// Is the time up for a request that came at `since`?
+    /// Whether a request that arrived at `since` has timed out.
     boolean isOver(long since) {
         return System.nanoTime() - since > patienceNanos;
     }
@@ -58,13 +58,13 @@ public final class RequestDeadlines {
             try {
                 later(this::look, LOOK_NANOS);
             } catch (RejectedExecutionException ending) {
-                // The member ends, and all requests with it.
+                // The member is shutting down, which fails all requests.
             }
         }
     }
 
     private void look() {
-        isLooking.set(false); // Requests that come from here on have the next look.
+        isLooking.set(false); // Requests added from here on schedule the next sweep.
         for (var request : underWay) {
             if (isOver(request.since())) {
                 request.expire();
@@ -75,12 +75,12 @@ public final class RequestDeadlines {
         }
     }
 
-    /// An open request.
+    /// A request in flight.
     interface Waiting {
-        /// When it came, as `System.nanoTime`.
+        /// Its arrival time, from `System.nanoTime`.
         long since();
 
-        /// Its time is up. Repeated with each look until it is removed.
+        /// Called on every sweep after the deadline, until the request is removed.
         void expire();
     }
 }

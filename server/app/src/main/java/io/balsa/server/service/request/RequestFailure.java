@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /// Why a request failed, in any API. The message says what to do. Check [#mayHaveHappened] before
-/// you repeat a write.
+/// retrying a write.
 public final class RequestFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -21,13 +21,13 @@ public final class RequestFailure extends Exception {
     /// The [Problem] or [ChangeRejection] behind it, if there is one.
     private final transient @Nullable Object reason;
 
-    /// Whether a failed request was carried out.
+    /// Whether a failed request took effect.
     public enum Outcome {
-        /// It was invalid, so it was not carried out.
+        /// It was rejected, and had no effect.
         REFUSED,
-        /// It was not carried out and never will be.
+        /// It had no effect and never will.
         NOT_DONE,
-        /// It may have been carried out, or may still be. Never for a read.
+        /// It may have taken effect, or may still do so. Never the case for a read.
         UNKNOWN
     }
 
@@ -48,7 +48,7 @@ public final class RequestFailure extends Exception {
         return refused(FailureCategory.INVALID, message);
     }
 
-    /// The failure of a request that is refused for a reason outside of the store.
+    /// The failure of a request that is rejected for a reason outside the store.
     public static RequestFailure refused(FailureCategory category, String message) {
         return new RequestFailure(category, message, Outcome.REFUSED);
     }
@@ -63,13 +63,13 @@ public final class RequestFailure extends Exception {
         return dropped(FailureCategory.TIMED_OUT, "the client has cancelled the request");
     }
 
-    /// The failure of a request that the store refuses.
+    /// The failure of a request that the store rejects.
     public static RequestFailure of(Problem problem) {
         return new RequestFailure(
                 FailureCategory.of(problem), problem.message(), Outcome.REFUSED, problem);
     }
 
-    /// A failure that names the limit as in the configuration.
+    /// A failure that names the configuration key of the exceeded limit.
     public static RequestFailure tooLarge(Problem problem, SizeViolation sizeViolation) {
         var part = sizeViolation.part().name().toLowerCase(Locale.ROOT);
         var message =
@@ -106,7 +106,7 @@ public final class RequestFailure extends Exception {
                 failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
     }
 
-    /// The failure of a change to the group.
+    /// The failure of a membership change or leadership transfer.
     public static RequestFailure ofChange(RaftException failure) {
         var category =
                 switch (failure) {
@@ -149,7 +149,7 @@ public final class RequestFailure extends Exception {
         };
     }
 
-    /// The same failure, of a request whose earlier attempt may have happened.
+    /// This failure, with an unknown outcome if an earlier attempt may have taken effect.
     RequestFailure orWorse(boolean mayHaveHappened) {
         return !mayHaveHappened || mayHaveHappened()
                 ? this
@@ -157,7 +157,7 @@ public final class RequestFailure extends Exception {
                         category, String.valueOf(getMessage()), Outcome.UNKNOWN, reason);
     }
 
-    /// The same failure, of a request whose write was applied or may have been.
+    /// Gives `failure` an unknown outcome, because the write was or may have been applied.
     public static Throwable afterWrite(Throwable failure) {
         return FailureCauses.of(failure) instanceof RequestFailure known
                 ? known.orWorse(true)
@@ -177,8 +177,8 @@ public final class RequestFailure extends Exception {
         return outcome;
     }
 
-    /// May the request have been carried out, or still be carried out? If false, it was not and
-    /// never will be. Always false for a read.
+    /// Whether the request may have taken effect, or may still do so. If false, it did not and
+    /// never will. Always false for a read.
     public boolean mayHaveHappened() {
         return outcome == Outcome.UNKNOWN;
     }
@@ -188,12 +188,12 @@ public final class RequestFailure extends Exception {
         return reason instanceof ChangeRejection.NotLeader(var leader) ? leader : null;
     }
 
-    /// Why the group was not changed; null if the request failed for another reason.
+    /// Why the cluster change was rejected; null if the request failed for another reason.
     public @Nullable ChangeRejection refusal() {
         return reason instanceof ChangeRejection refusal ? refusal : null;
     }
 
-    /// Why the store refused a request that ended with `failure`; null if it failed otherwise.
+    /// Why the store rejected the request; null if `failure` has another cause.
     public static @Nullable Problem problem(Throwable failure) {
         return FailureCauses.of(failure) instanceof RequestFailure known
                         && known.reason instanceof Problem problem

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A permission that a request needs.
 @FunctionalInterface
 public interface Requirement {
-    /// Any user will do.
+    /// Any authenticated user.
     Requirement USER = Authorization::checkUser;
 
     Requirement ROOT = Authorization::checkRoot;

@@ -11,22 +11,22 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Retries one request of a client: until it has an answer, until it fails in a way that must not
-/// be repeated, or until its time is up.
+/// Retries one client request until it succeeds, fails with a non-retryable error, or times out.
 ///
-/// @param <R> the group's result
-/// @param <A> the answer for the client
+/// @param <R> the result of an attempt
+/// @param <A> the response to the client
 public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
-    /// Shorter than any election, and long enough for many waiting requests.
+    /// Shorter than any election, yet long enough not to overload the member when many requests
+    /// wait.
     private static final long FIRST_DELAY_NANOS = 5_000_000;
 
     private static final long DELAY_NANOS_MAX = 200_000_000;
 
-    /// Changes are rare, so the delay need not grow.
+    /// Membership changes are rare, so they need no backoff.
     private static final long CHANGE_DELAY_NANOS = 20_000_000;
 
-    /// How long a request whose time is up waits for a retry that has just begun. That is most
-    /// likely refused at once, too, and then the client knows that nothing was done.
+    /// How long a timed-out request waits for a retry that has just started. The retry is likely to
+    /// be rejected immediately too, and then the client knows that the request had no effect.
     private static final long LAST_RETRY_NANOS = 1_000_000_000;
 
     private final long since = System.nanoTime();
@@ -38,26 +38,25 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private final UnaryOperator<RequestFailure> explanation;
     private long delay;
 
-    // Protected by the lock of this object: no attempt begins after the client was told that none
-    // is in progress.
+    // Guarded by this, so that no attempt starts after the client was told that none is in flight.
     private boolean isOver;
     private boolean mayHaveHappened;
     private @Nullable RequestFailure setback;
     private long awaitsRetryUntil = since;
 
-    /// The kind of a request decides when it may be repeated.
+    /// Determines when a request may be retried.
     public enum Kind {
-        /// A write that must not be applied twice: only if it certainly was not applied.
+        /// A non-idempotent write: only if it certainly was not applied.
         WRITE,
-        /// A write that the store recognises if it comes again: always.
+        /// A write that the store deduplicates: always.
         DEDUPLICATED_WRITE,
         /// A read: always.
         READ,
-        /// A change to the group: if there is no leader, or another change is in progress or came
-        /// first. That usually ends soon. An attempt may take longer than other requests, because a
-        /// learner must catch up.
+        /// A membership change: if there is no leader, or another change is in progress or came
+        /// first. These conditions are usually transient. An attempt may exceed the request
+        /// timeout, because a learner must catch up.
         MEMBERSHIP_CHANGE,
-        /// A change to the group for one membership only. It ends when that is not in force.
+        /// A change that is conditional on one membership. It fails if that is no longer in effect.
         CONDITIONAL_CHANGE;
 
         private boolean isChange() {
@@ -65,8 +64,8 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         }
     }
 
-    /// @param attempt one attempt; fails with a [RequestFailure] if another one is useless
-    /// @param delivery creates the client's answer from a result, possibly later
+    /// @param attempt makes one attempt; fails with a [RequestFailure] if a retry is pointless
+    /// @param delivery turns a result into the client's response, possibly asynchronously
     /// @param explanation adds details to a failure before the client gets it
     public RetryingRequest(
             RequestDeadlines deadlines,
@@ -121,12 +120,13 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         }
     }
 
-    @SuppressWarnings("NullAway") // Without a failure the result is whatever the type says.
+    @SuppressWarnings(
+            "NullAway") // Without a failure, the result is null only if its type allows that.
     private void succeed(@Nullable R result) {
         deadlines.remove(this);
         try {
             delivery.accept(result, isInDoubt() ? doubtful() : answer);
-        } catch (RuntimeException | Error failure) { // Such as: no more threads can be started.
+        } catch (RuntimeException | Error failure) { // For example, no more threads can be started.
             answer.completeExceptionally(failure);
         }
     }
@@ -135,9 +135,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         return mayHaveHappened && kind == Kind.DEDUPLICATED_WRITE;
     }
 
-    /// If the store refuses a retry without looking into its session, that says nothing about the
-    /// earlier attempt. A client that took it for a refusal of the write would send it again as a
-    /// new one.
+    /// If the store rejects a retry before it consults the session, the outcome of the earlier
+    /// attempt is still unknown. A client that took this for a rejection of the write would resend
+    /// it as a new one.
     private CompletableFuture<A> doubtful() {
         var ofRetry = new CompletableFuture<A>();
         var _ =
@@ -190,7 +190,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         };
     }
 
-    /// Does the reason for the refusal usually end soon?
+    /// Whether the cause of the rejection is usually transient.
     private boolean isPassing(RaftException failure) {
         return failure instanceof RaftException.NoLeader
                 || (failure instanceof RaftException.ChangeRejected refused
@@ -231,7 +231,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private RequestFailure timeout() {
         return new RequestFailure(
                 FailureCategory.TIMED_OUT,
-                "no quorum answered in time",
+                "request timed out waiting for a quorum",
                 kind == Kind.READ ? Outcome.NOT_DONE : Outcome.UNKNOWN);
     }
 

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Knows whether this member has caught up with its cluster since it started, and lets requests
-/// wait until it has. Thread-safe.
+/// Tracks whether this member has caught up with its cluster since startup, and lets requests wait
+/// until it has. Thread-safe.
 ///
-/// A member starts with its newest snapshot. Later entries are in its log, but only a leader can
-/// say which of them are committed. A member that joins, was wiped or has removed damaged data
-/// replays the cluster's history from the beginning. In either case it passes through states that
-/// the cluster has long left, such as the one before authentication was enabled. No client may be
-/// served from those.
+/// A member starts from its latest snapshot. Later entries are in its log, but only a leader can
+/// tell which of them are committed. A member that is joining, was wiped or has discarded corrupt
+/// data replays the cluster's history from the beginning. Either way it passes through
+/// long-obsolete states, such as the one before authentication was enabled. No client may be served
+/// from those.
 final class CatchUp {
-    /// The last entry of the log at the start; 0 if the log may have been incomplete.
+    /// The last log index at startup; 0 if the log may have been incomplete.
     private final long lastIndexAtStart;
 
     private final Supplier<CompletableFuture<?>> linearizableRead;
@@ -33,11 +33,12 @@ final class CatchUp {
         this.linearizableRead = linearizableRead;
     }
 
-    /// Has the member served a linearizable read, or applied a log that is known to be complete?
+    /// Whether the member has served a linearizable read, or applied a log that is known to be
+    /// complete.
     boolean isDone(Supplier<RaftState> state) {
         if (!wasCurrent) {
             var now = state.get();
-            // A leader proves a log only after it has sent everything that was committed.
+            // A leader marks a log as proven only after sending all committed entries.
             var needed = lastIndexAtStart > 0 ? lastIndexAtStart : now.commitIndex();
             if (now.logTrust() == LogTrust.PROVEN && needed > 0 && now.appliedIndex() >= needed) {
                 wasCurrent = true;
@@ -52,7 +53,7 @@ final class CatchUp {
     }
 
     /// Completes when the member has applied everything that was committed before this call.
-    /// However many callers wait, one read is in progress at a time.
+    /// Callers are batched: at most one read is in flight.
     CompletableFuture<?> await() {
         CompletableFuture<@Nullable Void> round;
         synchronized (this) {
@@ -71,7 +72,8 @@ final class CatchUp {
         var _ = linearizableRead.get().whenComplete((_, failure) -> onRead(round, failure));
     }
 
-    /// A read fails after a whole request timeout, so those who came meanwhile fail with it.
+    /// A read fails only after a full request timeout, so callers that arrived meanwhile fail with
+    /// it.
     private void onRead(CompletableFuture<@Nullable Void> round, @Nullable Throwable failure) {
         CompletableFuture<@Nullable Void> following;
         synchronized (this) {

@@ -19,22 +19,23 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Keeps commands out of the log whose deleted and overwritten pairs would not fit into memory.
+/// Rejects commands, before they are proposed, whose deleted and overwritten key-values would not
+/// fit in memory.
 ///
-/// Such pairs stay in the heap until they are compacted. If the store is on disk, they can be
-/// larger than the heap. That would end every member, and again at each start.
+/// Such key-values stay on the heap until they are compacted. With the on-disk engine they can
+/// exceed the heap, which would crash every member, and again on every restart.
 public final class DeletionLimit {
-    /// For a store in memory, where deleted pairs take no more room than before.
+    /// For the in-memory engine, where deleted key-values take no more space than before.
     public static final DeletionLimit NONE = new DeletionLimit(Long.MAX_VALUE, () -> 0);
 
-    /// A write that frees no more than this beyond its own size is not measured. The limits for
-    /// requests keep all of them small.
+    /// A write that displaces at most this much beyond its own size is not measured. The request
+    /// limits keep the total of such writes small.
     private static final long SMALL_BYTES = 4 << 10;
 
     private final long bytesMax;
     private final LongSupplier largestPair;
 
-    /// The size of the deletions that were let through and are not answered yet.
+    /// The total size of admitted deletions that are still in flight.
     private final AtomicLong underWay = new AtomicLong();
 
     /// @param bytesMax the memory for the history, above which it is compacted
@@ -44,7 +45,7 @@ public final class DeletionLimit {
         this.largestPair = largestPair;
     }
 
-    /// Calls `write` if there is room for what the command may delete or overwrite.
+    /// Calls `write` if there is space for what the command may delete or overwrite.
     CompletableFuture<StoreAnswer> ifWithin(
             ReplicatedStore store,
             Command command,
@@ -93,8 +94,8 @@ public final class DeletionLimit {
         return written(operation).mapToLong(keys -> store.extent(keys).sizeBytes()).sum();
     }
 
-    /// At least what one command deletes of these leases, unless that is more than the limit: they
-    /// must end in any case.
+    /// An upper bound on what one command deletes for these leases, capped at the limit because
+    /// leases must always be able to expire.
     private long bytes(KvStore store, List<Long> leases) {
         var keys = 0;
         for (var id : leases) {
@@ -103,7 +104,7 @@ public final class DeletionLimit {
         return Math.min(keys * largestPair.getAsLong(), Math.min(Lease.ENDED_BYTES_MAX, bytesMax));
     }
 
-    /// The memory of the pairs to delete, and of the history, in bytes.
+    /// The size in bytes of the key-values to delete, and of the history.
     private record Sizes(long deleted, long history) {}
 
     private CompletableFuture<StoreAnswer> measure(
@@ -122,9 +123,9 @@ public final class DeletionLimit {
         if (sizes.deleted > bytesMax) {
             return CompletableFuture.failedFuture(
                     RequestFailure.invalid(
-                            ("the pairs to delete or overwrite take %d bytes, and"
-                                            + " history.heap_percent allows %d: delete smaller"
-                                            + " ranges, one after the other")
+                            ("the keys to delete or overwrite take %d bytes, but"
+                                            + " history.heap_percent allows %d: delete smaller ranges, one at a"
+                                            + " time")
                                     .formatted(sizes.deleted, bytesMax)));
         }
         if (underWay.addAndGet(sizes.deleted) + sizes.history > 2 * bytesMax) {
@@ -132,7 +133,7 @@ public final class DeletionLimit {
             return CompletableFuture.failedFuture(
                     RequestFailure.refused(
                             FailureCategory.OVERLOADED,
-                            "earlier deletions are not compacted yet: try again soon"));
+                            "earlier deletions have not been compacted yet: retry shortly"));
         }
         return write.get().whenComplete((_, _) -> underWay.addAndGet(-sizes.deleted));
     }

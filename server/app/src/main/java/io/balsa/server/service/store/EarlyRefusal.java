@@ -20,22 +20,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Keeps commands out of the log that the store would refuse.
+/// Rejects commands that the store would reject, before they are proposed.
 ///
-/// This member may lag behind, so a linearizable read confirms each refusal. What passes is checked
-/// again when it is applied. The check takes little time on the apply thread: a transaction that
-/// looks at many keys is checked by a worker instead, on a frozen view and at its caller's expense.
+/// This member may lag, so each rejection is confirmed with a linearizable read. A command that
+/// passes is checked again when it is applied. The check is brief on the apply thread: a
+/// transaction that visits many keys is checked on a worker instead, against a point-in-time view,
+/// and charged to its caller.
 ///
-/// @param isRetry is it a write in a session, of which an earlier attempt may still be applied?
-///   That is never refused here: only a refusal that the store remembers stops the earlier attempt
+/// @param isRetry whether this is a session write whose earlier attempt may still be applied. It is
+///   never rejected here, because only a rejection that the store records can stop the earlier
+///   attempt
 record EarlyRefusal(ReplicatedStore store, Caller caller, Command command, boolean isRetry) {
-    /// The most keys that a check on the apply thread looks at.
+    /// The maximum number of keys that a check may visit on the apply thread.
     private static final long QUICK_KEYS_MAX = 2_048;
 
-    /// About how many keys the writes of a principal that are in progress can add to a range.
+    /// Roughly how many keys a principal's in-flight writes can add to a range.
     private static final long NEW_KEYS = 1_024;
 
-    /// So many single keys stay within the default limits for the work of a transaction.
+    /// This many single keys always stay within a transaction's default work limits.
     private static final int FEW = 8;
 
     /// Completes if the command may enter the log, and fails with a [RequestFailure] otherwise.
@@ -43,10 +45,10 @@ record EarlyRefusal(ReplicatedStore store, Caller caller, Command command, boole
         return isWorthChecking() ? check(Consistency.LOCAL) : completedFuture(null);
     }
 
-    /// What the apply thread has found.
+    /// The result of the check on the apply thread.
     ///
-    /// @param expensiveKeys how many keys a transaction may look at that was not checked for that
-    ///   reason; otherwise 0
+    /// @param expensiveKeys how many keys a transaction may visit, if that was too many to check
+    ///   it; otherwise 0
     private record Finding(Optional<Problem> problem, long expensiveKeys) {}
 
     private CompletableFuture<?> check(Consistency consistency) {
@@ -76,7 +78,7 @@ record EarlyRefusal(ReplicatedStore store, Caller caller, Command command, boole
                 : new Finding(Optional.ofNullable(replica.problem(caller.principal(), command)), 0);
     }
 
-    /// The view is frozen when the worker is free, so waiting commands keep no old state in memory.
+    /// The view is taken only once a worker is free, so that queued commands do not pin old state.
     private CompletableFuture<Optional<Problem>> checkOnWorker(Command.Execute execute, long keys) {
         Function<KvStore, Supplier<@Nullable Problem>> freeze =
                 replica -> replica.deferredProblem(execute);
@@ -97,7 +99,7 @@ record EarlyRefusal(ReplicatedStore store, Caller caller, Command command, boole
                 : failedFuture(RequestFailure.of(problem.get()));
     }
 
-    /// The check wakes another thread, so most writes do without.
+    /// The check costs a thread hop, so most writes skip it.
     private boolean isWorthChecking() {
         return !(command instanceof Command.Execute(var operation, _, _))
                 || store.isFull()

@@ -49,15 +49,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The replicated store, as this member reaches it. Every member accepts every request.
+/// This member's access to the replicated store. Every member accepts every request.
 ///
-/// Methods with a [Caller] execute requests that the request pipeline has admitted. They check the
-/// caller's permission once more, on the very state that a read sees or a write is applied to.
-/// Methods without one are for the member's own work.
+/// Methods that take a [Caller] execute requests that the pipeline has admitted. They check the
+/// caller's permission again, against exactly the state that a read sees or a write is applied to.
+/// The other methods are for the member's own use.
 ///
-/// If there is no leader, or the leader is lost, a request is retried as long as no write can be
-/// applied twice. Futures fail with a [RequestFailure], also if the store refuses a request. They
-/// may complete on the apply thread. Thread-safe; nothing here blocks.
+/// If there is no leader or the leader is lost, a request is retried as long as that cannot apply a
+/// write twice. Futures fail with a [RequestFailure], including when the store rejects a request.
+/// They may complete on the apply thread. Thread-safe; nothing here blocks.
 public final class ReplicatedStore {
     /// Each command is encoded for one proposal, so its memory need not be copied.
     private static final RequestOptions UNCOPIED = DEFAULT.uncopied();
@@ -91,7 +91,7 @@ public final class ReplicatedStore {
 
     // ---- For clients ----
 
-    /// Executes an operation. Completes when it is on the disks of a quorum and applied here.
+    /// Executes an operation. Completes when it is durable on a quorum and applied locally.
     ///
     /// @param number makes the write idempotent, or null
     public CompletableFuture<StoreAnswer> write(
@@ -103,14 +103,14 @@ public final class ReplicatedStore {
         return submit(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
     }
 
-    /// The same for a transaction whose compares are false once it was applied. It is retried when
-    /// a leader is lost, so the response may be that of the second attempt.
+    /// Like [#write], for a transaction whose compares are false once it has been applied. It is
+    /// retried when the leader is lost, so the response may be that of the second attempt.
     public CompletableFuture<StoreAnswer> writeIdempotent(Caller caller, Operation.Txn txn) {
         return submit(
                 caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
     }
 
-    /// Executes a command that is not an operation on keys.
+    /// Executes a command other than a key-value operation.
     public CompletableFuture<StoreAnswer> execute(Caller caller, Command command) {
         return submit(caller, command, Kind.WRITE, false);
     }
@@ -180,7 +180,7 @@ public final class ReplicatedStore {
                 Kind.READ);
     }
 
-    /// The view is frozen when the worker is free, so waiting reads keep no old state in memory.
+    /// The view is taken only once a worker is free, so that queued reads do not pin old state.
     private void readOnWorker(
             Caller caller,
             Function<KvStore, LazyResult> question,
@@ -240,7 +240,7 @@ public final class ReplicatedStore {
         return unlessCancelled(caller, () -> ask(guarded, forClient(consistency)));
     }
 
-    /// Reads the latest key-values of this member on a worker, from a frozen view.
+    /// Scans this member's latest key-values on a worker, from a point-in-time view.
     public <T> CompletableFuture<T> scan(
             Caller caller, Requirement requirement, Function<OrderedPairs, T> scan) {
         return caller.compute(() ->
@@ -260,10 +260,10 @@ public final class ReplicatedStore {
 
     // ---- For the member itself ----
 
-    /// Executes a command of the cluster.
+    /// Executes a command as the cluster principal.
     public CompletableFuture<StoreAnswer> executeAsCluster(Command command) {
         var bytes = CommandFormat.encode(new OnBehalfOf(Principal.CLUSTER, command));
-        // Renewing a lease twice is the same as once.
+        // Lease renewals are idempotent.
         var kind = command instanceof RenewLeases ? Kind.DEDUPLICATED_WRITE : Kind.WRITE;
         return retry(
                 () -> propose(bytes),
@@ -271,7 +271,7 @@ public final class ReplicatedStore {
                 kind);
     }
 
-    /// Executes a command that depends on what the leader of `term` knows. It is tried once.
+    /// Executes a command that is only valid under the leader of `term`. It is not retried.
     public CompletableFuture<StoreAnswer> executeInTerm(Command command, long term) {
         Supplier<CompletableFuture<StoreAnswer>> write =
                 () ->
@@ -281,7 +281,7 @@ public final class ReplicatedStore {
         return options.deletions.ifWithin(this, command, write);
     }
 
-    /// Reads the store with any function, without regard to permissions.
+    /// Reads the store with any function, without checking permissions.
     ///
     /// @param question runs on the apply thread, so it must be fast
     public <T> CompletableFuture<T> ask(Function<KvStore, T> question, Consistency consistency) {
@@ -291,7 +291,7 @@ public final class ReplicatedStore {
                 Kind.READ);
     }
 
-    /// Frees the memory of compacted revisions, in steps that delay nobody.
+    /// Frees the memory of compacted revisions, in steps short enough not to delay other requests.
     public CompletableFuture<Boolean> freeCompacted() {
         return ask(KvStore::freeSome, Consistency.LOCAL)
                 .thenComposeAsync(isMore -> isMore ? freeCompacted() : completedFuture(true));
@@ -299,8 +299,8 @@ public final class ReplicatedStore {
 
     // ---- State ----
 
-    /// Has this member caught up with its cluster at some time since it started? Until then, its
-    /// data and its users may be those of any earlier time.
+    /// Whether this member has caught up with its cluster at least once since startup. Until then,
+    /// its data and users may be arbitrarily stale.
     public boolean hasCaughtUp() {
         return catchUp.isDone(node::state);
     }
@@ -325,12 +325,12 @@ public final class ReplicatedStore {
         return store.auth();
     }
 
-    /// The members whose state differs from this one's. That must never happen.
+    /// The members whose state has diverged from this one's. It should always be empty.
     public SortedSet<MemberId> divergedFrom() {
         return node.divergedFrom();
     }
 
-    /// Has the store reached its quota, so that puts are refused?
+    /// Whether the store has reached its quota, so that puts are rejected.
     public boolean isFull() {
         return store.isFull();
     }
@@ -364,7 +364,7 @@ public final class ReplicatedStore {
         return consistency == Consistency.LOCAL ? read.get() : unlessOutside(read);
     }
 
-    /// Fails at once if this member belongs to no cluster.
+    /// Fails immediately if this member is not part of a cluster.
     private <T> CompletableFuture<T> unlessOutside(Supplier<CompletableFuture<T>> attempt) {
         var obstacle = NotAMember.obstacle(node.state());
         return obstacle == null

@@ -1,6 +1,6 @@
 package io.balsa.server.service.store;
 
-/// Is told the result of each request for keys.
+/// Receives the outcome of each key-value request.
 @FunctionalInterface
 public interface RequestListener {
     /// The kinds of requests.
@@ -13,6 +13,6 @@ public interface RequestListener {
 
     /// Must be fast.
     ///
-    /// @param isAnswered false if it failed or was refused
+    /// @param isAnswered false if the request failed or was rejected
     void onEnd(Access access, boolean isAnswered);
 }

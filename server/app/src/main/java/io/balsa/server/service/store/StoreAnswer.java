@@ -23,15 +23,15 @@ import java.util.List;
 public record StoreAnswer(EntryId at, KvResult result) {
     private static final int SMALL_BYTES_MAX = 64 << 10;
 
-    /// Encoding a key-value or a result takes about as long as copying so many bytes.
+    /// Encoding a key-value or a result costs about as much as copying this many bytes.
     private static final int PART_BYTES = 400;
 
-    /// The term of the leader that decided it.
+    /// The term of the leader that served it.
     public long term() {
         return at.term();
     }
 
-    /// Is it encoded so quickly that the apply thread or an event loop can do it?
+    /// Whether it is cheap enough to encode on the apply thread or an event loop.
     public boolean isSmall() {
         return cost(result) <= SMALL_BYTES_MAX;
     }

@@ -9,8 +9,8 @@ import io.balsa.raft.node.Consistency;
 
 import java.util.concurrent.ScheduledExecutorService;
 
-/// On the leader: puts its quota into the log, unless the store has the same. A store that never
-/// had one gets it when it comes near it.
+/// On the leader, replicates the configured quota if the store's differs. A store that never had a
+/// quota gets it only when its size approaches it.
 public final class StoreQuota {
     private static final long PERIOD_MILLIS = 100;
 
@@ -21,7 +21,7 @@ public final class StoreQuota {
     private final long bytes;
     private final ScheduledExecutorService clock;
 
-    // Only used by tasks of the clock.
+    // Confined to the scheduler thread.
     private boolean isBusy;
     private long comparedAt = -1;
 
@@ -31,7 +31,7 @@ public final class StoreQuota {
         this.clock = clock;
     }
 
-    /// Starts the checks, which end when the clock stops.
+    /// Starts the periodic check, which runs until the scheduler shuts down.
     ///
     /// @param bytes the quota of this member: see [KvStore#isFull]
     public static void start(ReplicatedStore store, long bytes, ScheduledExecutorService clock) {

@@ -2,7 +2,9 @@ package io.balsa.server.service.store;
 
 import io.balsa.kv.store.model.SessionSerial;
 
-/// How a client has numbered a write, so that it is applied once however often it is sent.
+/// Identifies a write within a client session, so that it is applied exactly once however often it
+/// is retried.
 ///
-/// @param isFirstAttempt has the client never sent it before? That is not part of the command
+/// @param isFirstAttempt whether the client has never sent it before. This is not part of the
+///   command
 public record WriteNumber(SessionSerial serial, boolean isFirstAttempt) {}

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.Executor;
 
-/// Traces writes through the group.
+/// Traces writes through the cluster.
 @FunctionalInterface
 public interface WriteTracer {
     /// Traces nothing, at no cost.
@@ -25,9 +25,9 @@ public interface WriteTracer {
         /// The trace context that its command carries.
         TraceContext context();
 
-        /// The group has answered.
+        /// The write has completed.
         ///
-        /// @param failure null if the command was carried out
+        /// @param failure null if the command was applied
         void end(@Nullable Throwable failure);
     }
 }
