@@ -8,7 +8,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.storage.MemoryStore;
-import io.balsa.kv.store.storage.rocksdb.RocksPairs;
+import io.balsa.kv.store.storage.rocksdb.RocksStore;
 import io.balsa.raft.core.EntryId;
 
 import org.HdrHistogram.Histogram;
@@ -51,7 +51,7 @@ public final class LargeStore {
         var folder = Path.of(option(arguments, "folder", "target"));
         Files.createDirectories(folder);
         var place = Files.createTempDirectory(folder, "pairs-");
-        try (var pairs = RocksPairs.create(place, true)) {
+        try (var pairs = RocksStore.create(place, true)) {
             new LargeStore(new KvStore(pairs), keys).run();
         }
     }

@@ -213,12 +213,12 @@ public final class SnapshotRestore {
 
         @Override
         public void pairs(Consumer<KeyValue> taker) throws IOException {
-            pairsAt(compactedRevision(), taker);
+            keyValuesAt(compactedRevision(), taker);
         }
 
         @Override
-        public void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
-            content.pairsAt(Math.min(revision, content.revision()), taker);
+        public void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException {
+            content.keyValuesAt(Math.min(revision, content.revision()), taker);
         }
 
         @Override

@@ -165,7 +165,8 @@ public final class StartupSequence {
                 config.limits().requests().work(),
                 config.storage().engine() == Engine.MEMORY
                         ? DeletionLimit.NONE
-                        : new DeletionLimit(config.history().bytes(), replica::largestPairOnDisk),
+                        : new DeletionLimit(
+                                config.history().bytes(), replica::largestKeyValueOnDisk),
                 config.raft().options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }

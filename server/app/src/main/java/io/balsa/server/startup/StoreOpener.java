@@ -1,7 +1,7 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.storage.rocksdb.RocksPairs;
+import io.balsa.kv.store.storage.rocksdb.RocksStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.rocksdb.RocksLibrary;
@@ -36,7 +36,7 @@ final class StoreOpener {
     /// A store with its key-values in `folder`, which must be empty or absent.
     static KvStore onDisk(Path folder, boolean compresses, OpenResources parts) throws IOException {
         RocksLibrary.load();
-        return new KvStore(parts.add(RocksPairs.create(folder, compresses)));
+        return new KvStore(parts.add(RocksStore.create(folder, compresses)));
     }
 
     /// Where a running member sorts key-values for a backup.

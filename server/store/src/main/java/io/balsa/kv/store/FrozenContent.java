@@ -24,11 +24,11 @@ record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthSt
 
     @Override
     public void pairs(Consumer<KeyValue> taker) {
-        pairsAt(compactedRevision(), taker);
+        keyValuesAt(compactedRevision(), taker);
     }
 
     @Override
-    public void pairsAt(long revision, Consumer<KeyValue> taker) {
+    public void keyValuesAt(long revision, Consumer<KeyValue> taker) {
         view.forEachAt(revision, taker);
     }
 

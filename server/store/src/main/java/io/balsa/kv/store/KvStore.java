@@ -17,7 +17,7 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
@@ -44,13 +44,13 @@ import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.mvcc.StateChecksum;
 import io.balsa.kv.store.session.Sessions;
+import io.balsa.kv.store.snapshot.FullState;
 import io.balsa.kv.store.snapshot.StateDelta;
 import io.balsa.kv.store.snapshot.StateHeader;
 import io.balsa.kv.store.snapshot.StateMerger;
 import io.balsa.kv.store.snapshot.StateRestoration;
-import io.balsa.kv.store.snapshot.WholeState;
 import io.balsa.kv.store.storage.MemoryStore;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 import io.balsa.kv.store.storage.OrderedStore;
 import io.balsa.kv.store.txn.QueryExecution;
 import io.balsa.kv.store.txn.WriteCheck;
@@ -90,7 +90,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// The most keys that the ends of leases delete with one command, so that others need not wait
     /// long. Part of the format: must be the same on every member, forever.
-    public static final int ENDED_KEYS_MAX = 10_000;
+    public static final int REVOKE_KEYS_MAX = 10_000;
 
     /// Part of the format: must be the same on every member, forever.
     private static final int REMEMBERED_WEIGHT = 8;
@@ -110,7 +110,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     private long authDigest;
     private int version = FIRST_VERSION;
     private long quota;
-    private boolean refusesPuts;
+    private boolean rejectsPuts;
     private volatile boolean isFull;
 
     public KvStore() {
@@ -119,22 +119,22 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// @param sessionLimits must be the same on all members, forever
     public KvStore(SessionLimits sessionLimits) {
-        this(sessionLimits, ENDED_KEYS_MAX);
+        this(sessionLimits, REVOKE_KEYS_MAX);
     }
 
-    /// For tests: with another limit than [#ENDED_KEYS_MAX].
+    /// For tests: with another limit than [#REVOKE_KEYS_MAX].
     public KvStore(SessionLimits sessionLimits, int endedKeysMax) {
         this(sessionLimits, endedKeysMax, new MemoryStore(), VERSION);
     }
 
     /// Keeps the latest pairs in `latest`, which is empty and belongs to this store from now on.
     public KvStore(OrderedStore latest) {
-        this(SessionLimits.DEFAULT, ENDED_KEYS_MAX, latest, VERSION);
+        this(SessionLimits.DEFAULT, REVOKE_KEYS_MAX, latest, VERSION);
     }
 
     /// For tests of upgrades: a store that claims to support cluster versions up to `version`.
     public static KvStore supporting(int version) {
-        return new KvStore(SessionLimits.DEFAULT, ENDED_KEYS_MAX, new MemoryStore(), version);
+        return new KvStore(SessionLimits.DEFAULT, REVOKE_KEYS_MAX, new MemoryStore(), version);
     }
 
     private KvStore(
@@ -174,7 +174,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
-                    case RefusePuts(var isRefusing) -> refusePuts(isRefusing);
+                    case RejectPuts(var isRejecting) -> refusePuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
                             leaseCommands.grant(lease, ttlMillis, id.index());
@@ -204,7 +204,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
             case ChangeAuth(var change) -> new AuthEdit(auth).carryOut(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
-            case Compact _, GrantLease _, RevokeLease _, RefusePuts _ -> null;
+            case Compact _, GrantLease _, RevokeLease _, RejectPuts _ -> null;
             case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
         };
     }
@@ -262,7 +262,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private void compareWithQuota() {
-        var isFullNow = refusesPuts || (quota > 0 && sizeBytes() >= quota);
+        var isFullNow = rejectsPuts || (quota > 0 && sizeBytes() >= quota);
         if (isFullNow != isFull) {
             isFull = isFullNow;
         }
@@ -273,8 +273,8 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new SettingResult(revision());
     }
 
-    private KvResult refusePuts(boolean isRefusing) {
-        refusesPuts = isRefusing;
+    private KvResult refusePuts(boolean isRejecting) {
+        rejectsPuts = isRejecting;
         return new SettingResult(revision());
     }
 
@@ -315,7 +315,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// Cheap: the store copies shared parts only when it changes them.
     @Override
     public StateView view() {
-        return new WholeState(header(), store.freeze(), changes().freeze(), store.onView());
+        return new FullState(header(), store.freeze(), changes().freeze(), store.onView());
     }
 
     /// The changes since the last stored snapshot, or null if a full snapshot is needed.
@@ -329,7 +329,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new StateHeader(
                 store.revisions(),
                 version,
-                refusesPuts,
+                rejectsPuts,
                 quota,
                 sessions.freeze(),
                 store.leases().all(),
@@ -348,7 +348,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
         quota = header.quota();
-        refusesPuts = header.refusesPuts();
+        rejectsPuts = header.rejectsPuts();
         sessions.restore(header.sessions());
         store.onView().run();
         compareWithQuota();
@@ -363,7 +363,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     public void restore(StoreContent content) throws IOException {
         version = FIRST_VERSION;
         quota = 0;
-        refusesPuts = false;
+        rejectsPuts = false;
         var compacted = content.compactedRevision();
         sessions.restore(List.of());
         setAuth(content.auth());
@@ -383,7 +383,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, quota);
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, 2L * version + (refusesPuts ? 1 : 0));
+        written = StateHash.mix(written, 2L * version + (rejectsPuts ? 1 : 0));
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 
@@ -413,12 +413,12 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// The latest key-values as they are now, for any thread. Cheap.
-    public OrderedPairs frozenPairs() {
+    public OrderedKeyValues frozenKeyValues() {
         return store.freeze().latest();
     }
 
     /// Passes the latest pairs of a range to `visitor` in order, for as long as it wants more.
-    public void scan(KeyRange keys, OrderedPairs.Visitor visitor) {
+    public void scan(KeyRange keys, OrderedKeyValues.Visitor visitor) {
         store.latest().scan(keys, visitor);
     }
 
@@ -487,8 +487,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// No pair that is not in the heap has more bytes. Any thread can ask.
-    public long largestPairOnDisk() {
-        return store.latest().largestPairOnDisk();
+    public long largestKeyValueOnDisk() {
+        return store.latest().largestKeyValueOnDisk();
     }
 
     /// The changes of each revision. Any thread can read them.
@@ -513,9 +513,9 @@ public final class KvStore implements StateMachine<LazyResult> {
         return version;
     }
 
-    /// Does it refuse puts because somebody wanted that ([Command.RefusePuts])?
-    public boolean refusesPuts() {
-        return refusesPuts;
+    /// Does it refuse puts because somebody wanted that ([Command.RejectPuts])?
+    public boolean rejectsPuts() {
+        return rejectsPuts;
     }
 
     /// Has the store reached its quota, or does it refuse puts anyway? Then it refuses new leases,

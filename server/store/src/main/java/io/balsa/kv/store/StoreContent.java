@@ -32,5 +32,5 @@ public interface StoreContent {
     void changes(Consumer<KeyValue> taker) throws IOException;
 
     /// Passes the pairs at a revision that can be read to `taker`, in any order.
-    void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException;
+    void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException;
 }

@@ -244,7 +244,7 @@ class LeaseTest {
     void revokingLeasesWithLargeValuesTakesSeveralSteps() {
         apply(new GrantLease(7, TTL));
         apply(new GrantLease(8, TTL));
-        var third = Bytes.owning(new byte[(int) Lease.ENDED_BYTES_MAX / 3]);
+        var third = Bytes.owning(new byte[(int) Lease.REVOKE_BYTES_MAX / 3]);
         for (var key : List.of("a", "b", "c", "d", "e")) {
             log.apply(new Put(Bytes.of(key), third, key.compareTo("c") < 0 ? 7L : 8L, false));
         }

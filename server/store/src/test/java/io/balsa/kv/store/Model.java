@@ -11,7 +11,7 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
@@ -111,7 +111,7 @@ final class Model {
         return switch (command) {
             case Execute execute -> run(execute.operation());
             case Compact(var at) -> compact(at);
-            case SetQuota _, RefusePuts _, RaiseVersion _ -> new SettingResult(revision);
+            case SetQuota _, RejectPuts _, RaiseVersion _ -> new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->
                     new Rejected(revision, Problem.LEASE_EXISTS);
             case GrantLease(var id, var ttl) -> {

@@ -98,7 +98,7 @@ class QuotaTest {
     @Test
     void rejectsPutsWhileTheAlarmIsRaised() throws Exception {
         store.apply(CommandFormat.encode(new SetQuota(0)));
-        store.apply(CommandFormat.encode(new Command.RefusePuts(true)));
+        store.apply(CommandFormat.encode(new Command.RejectPuts(true)));
         assertThat(store.apply(put("a"))).isEqualTo(full());
 
         var bytes = new ByteArrayOutputStream();
@@ -110,7 +110,7 @@ class QuotaTest {
         assertThat(restored.isFull()).isTrue();
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
 
-        store.apply(CommandFormat.encode(new Command.RefusePuts(false)));
+        store.apply(CommandFormat.encode(new Command.RejectPuts(false)));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
     }
 

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.storage.rocksdb.RocksPairs;
+import io.balsa.kv.store.storage.rocksdb.RocksStore;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -23,11 +23,11 @@ import java.util.stream.LongStream;
 /// The same with the pairs in RocksDB.
 class RocksModelTest extends ModelTest {
     @TempDir private static @Nullable Path folder;
-    private static @Nullable RocksPairs pairs;
+    private static @Nullable RocksStore pairs;
 
     @BeforeAll
     static void open() throws IOException {
-        pairs = RocksPairs.create(requireNonNull(folder).resolve("pairs"), true);
+        pairs = RocksStore.create(requireNonNull(folder).resolve("pairs"), true);
     }
 
     @AfterAll

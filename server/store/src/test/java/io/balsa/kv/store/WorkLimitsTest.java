@@ -152,7 +152,7 @@ class WorkLimitsTest {
 
     private static boolean isOverLimit(KvResult result) {
         return result instanceof Rejected(_, var problem)
-                && (problem == Problem.TOO_MANY_KEYS || problem == Problem.ANSWER_TOO_LARGE);
+                && (problem == Problem.TOO_MANY_KEYS || problem == Problem.RESPONSE_TOO_LARGE);
     }
 
     @Test
@@ -196,7 +196,7 @@ class WorkLimitsTest {
         var all = RangeQuery.of(KeyRange.ALL);
 
         assertThat(apply(txn(all, 2), new WorkLimits(1 << 20, KEYS * 100)))
-                .isEqualTo(new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE));
+                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
         assertThat(apply(txn(all.projected(Projection.COUNT), 2), new WorkLimits(10, 1)))
                 .isInstanceOf(TxnResult.class);
     }
@@ -219,7 +219,7 @@ class WorkLimitsTest {
         var txn = new Txn(List.of(), operations, List.of());
 
         assertThat(apply(txn, new WorkLimits(1_000, 100_000)))
-                .isEqualTo(new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE));
+                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
         assertThat(apply(txn, new WorkLimits(1_000, 300_000))).isInstanceOf(TxnResult.class);
     }
 
@@ -235,7 +235,7 @@ class WorkLimitsTest {
         var limits = new WorkLimits(1, KEYS);
 
         assertThat(apply(new DeleteRange(KeyRange.ALL, true), limits))
-                .isEqualTo(new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE));
+                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
         assertThat(apply(new DeleteRange(KeyRange.ALL, false), limits))
                 .isEqualTo(new DeleteResult(store.revision(), KEYS, List.of()));
     }
@@ -246,7 +246,7 @@ class WorkLimitsTest {
         var limits = new WorkLimits(1, KEYS * 50);
 
         assertThat(store.read(all, limits).result())
-                .isEqualTo(new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE));
+                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
         assertThat(store.read(all.limited(10), limits).result()).isInstanceOf(RangeResult.class);
         assertThat(store.read(LATEST, limits).result()).isInstanceOf(RangeResult.class);
     }

@@ -75,10 +75,10 @@ class ServiceSimulationTest {
 
     /// The store with its own snapshots. Most leases have more keys than one command deletes.
     private static final class StoreRegisters extends KvRegisters {
-        private static final int ENDED_KEYS_MAX = 2;
+        private static final int REVOKE_KEYS_MAX = 2;
 
         StoreRegisters() {
-            super(new KvStore(SessionLimits.DEFAULT, ENDED_KEYS_MAX));
+            super(new KvStore(SessionLimits.DEFAULT, REVOKE_KEYS_MAX));
         }
 
         @Override

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
@@ -131,7 +131,7 @@ public final class EtcdMaintenance {
                                     .toList()));
         }
         var isRaising = request.getAction() == AlarmAction.ACTIVATE;
-        var command = new RefusePuts(isRaising);
+        var command = new RejectPuts(isRaising);
         return requests.command(command)
                 .costing(Work.ADMINISTRATION, 1)
                 .doing(call -> {
@@ -146,7 +146,7 @@ public final class EtcdMaintenance {
                     return store.query(
                                     call,
                                     Requirement.ROOT,
-                                    KvStore::refusesPuts,
+                                    KvStore::rejectsPuts,
                                     Consistency.LINEARIZABLE)
                             .thenCompose(refuses ->
                                     refuses == isRaising || type == AlarmType.CORRUPT

@@ -80,7 +80,7 @@ final class RangeStream {
                                         send(answer);
                                         readNext(Consistency.LOCAL);
                                     } else if (RequestFailure.problem(failure)
-                                                    == Problem.ANSWER_TOO_LARGE
+                                                    == Problem.RESPONSE_TOO_LARGE
                                             && shrink()) {
                                         readNext(consistency);
                                     } else {

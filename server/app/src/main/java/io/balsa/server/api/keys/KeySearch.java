@@ -3,7 +3,7 @@ package io.balsa.server.api.keys;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
@@ -85,7 +85,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
     }
 
     /// One request's part of a search.
-    private static final class Search implements OrderedPairs.Visitor {
+    private static final class Search implements OrderedKeyValues.Visitor {
         private final Wanted wanted;
         private final List<KeyValue> found = new ArrayList<>();
         private long foundBytes;

@@ -2,7 +2,7 @@ package io.balsa.server.api.keys;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
@@ -57,7 +57,7 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
         return ranges;
     }
 
-    private static HttpResponse response(OrderedPairs pairs, List<KeyRange> ranges) {
+    private static HttpResponse response(OrderedKeyValues pairs, List<KeyRange> ranges) {
         return Json.response(
                 200,
                 body -> {

@@ -49,8 +49,8 @@ public record AuditEvent(boolean isChange, Supplier<String> description) {
             case Command.GrantLease(var id, var millis) ->
                     "grant lease %x for %d ms".formatted(id, millis);
             case Command.RevokeLease(var id) -> "revoke lease %x".formatted(id);
-            case Command.RefusePuts(var isRefusing) ->
-                    (isRefusing ? "raise" : "clear") + " the NOSPACE alarm";
+            case Command.RejectPuts(var isRejecting) ->
+                    (isRejecting ? "raise" : "clear") + " the NOSPACE alarm";
             case Command.ChangeAuth(var change) -> text(change);
             default -> command.getClass().getSimpleName();
         };

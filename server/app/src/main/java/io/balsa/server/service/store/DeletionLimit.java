@@ -39,7 +39,7 @@ public final class DeletionLimit {
     private final AtomicLong underWay = new AtomicLong();
 
     /// @param bytesMax the memory for the history, above which it is compacted
-    /// @param largestPair see [KvStore#largestPairOnDisk]
+    /// @param largestPair see [KvStore#largestKeyValueOnDisk]
     public DeletionLimit(long bytesMax, LongSupplier largestPair) {
         this.bytesMax = bytesMax;
         this.largestPair = largestPair;
@@ -99,9 +99,9 @@ public final class DeletionLimit {
     private long bytes(KvStore store, List<Long> leases) {
         var keys = 0;
         for (var id : leases) {
-            keys += store.leaseKeys(id, Bytes.EMPTY, KvStore.ENDED_KEYS_MAX - keys).size();
+            keys += store.leaseKeys(id, Bytes.EMPTY, KvStore.REVOKE_KEYS_MAX - keys).size();
         }
-        return Math.min(keys * largestPair.getAsLong(), Math.min(Lease.ENDED_BYTES_MAX, bytesMax));
+        return Math.min(keys * largestPair.getAsLong(), Math.min(Lease.REVOKE_BYTES_MAX, bytesMax));
     }
 
     /// The size in bytes of the key-values to delete, and of the history.

@@ -21,7 +21,7 @@ import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Applied;
@@ -164,7 +164,7 @@ public final class ReplicatedStore {
         var isQuick =
                 query instanceof RangeQuery range
                         && range.keys().isSingle()
-                        && store.largestPairOnDisk() == 0;
+                        && store.largestKeyValueOnDisk() == 0;
         var how = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
         return retry(
                 () ->
@@ -242,10 +242,10 @@ public final class ReplicatedStore {
 
     /// Scans this member's latest key-values on a worker, from a point-in-time view.
     public <T> CompletableFuture<T> scan(
-            Caller caller, Requirement requirement, Function<OrderedPairs, T> scan) {
+            Caller caller, Requirement requirement, Function<OrderedKeyValues, T> scan) {
         return caller.compute(() ->
                 scan.apply(
-                        query(caller, requirement, KvStore::frozenPairs, Consistency.LOCAL)
+                        query(caller, requirement, KvStore::frozenKeyValues, Consistency.LOCAL)
                                 .join()));
     }
 

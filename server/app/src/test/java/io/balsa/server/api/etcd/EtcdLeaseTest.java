@@ -141,7 +141,7 @@ class EtcdLeaseTest {
     void aLeaseMayHaveVeryManyKeys() throws Exception {
         var server = members.alone();
         var _ = grant(server, 100, 7);
-        var keys = KvStore.ENDED_KEYS_MAX + 100;
+        var keys = KvStore.REVOKE_KEYS_MAX + 100;
         for (var from = 0; from < keys; from += 100) {
             var txn = TxnRequest.newBuilder();
             for (var number = from; number < from + 100; number++) {

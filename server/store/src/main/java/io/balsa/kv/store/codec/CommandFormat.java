@@ -9,7 +9,7 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
@@ -43,7 +43,7 @@ import java.util.List;
 ///                                                     kind + 0x40 that there is a `trace`,
 ///                                                     kind + 0x20 that there are `limits`
 ///     trace     = trace id:16 span id:8               where spans of the command belong
-///     once      = flags:1 session:bytes serial:number answeredBelow:number
+///     once      = flags:1 session:bytes serial:number acknowledgedBelow:number
 ///                 [seenRevision:number]               flags + 2 says that it is there
 ///     limits    = transactionKeysMax:number answerBytesMax:number
 ///     compact   = revision:number                     without `once` and `limits`
@@ -52,7 +52,7 @@ import java.util.List;
 ///     renew     = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
 ///     quota     = bytes:number
-///     refuse    = isRefusing:number                     1 or 0
+///     refuse    = isRejecting:number                     1 or 0
 ///     raise     = version:number                        at least 1
 ///     auth      = change:1 text… (key:bytes end:bytes)?  see [AuthChangeFormat]; likewise
 ///     user      = name:bytes passwordRevision:number kind:1 …
@@ -170,7 +170,8 @@ public final class CommandFormat {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
             case SetQuota(var bytes) -> writeNumber(writer, SET_QUOTA, bytes);
-            case RefusePuts(var isRefusing) -> writeNumber(writer, REFUSE_PUTS, isRefusing ? 1 : 0);
+            case RejectPuts(var isRejecting) ->
+                    writeNumber(writer, REFUSE_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
             case GrantLease(var id, var ttlMillis) -> {
                 writer.octet(GRANT_LEASE);
@@ -259,7 +260,7 @@ public final class CommandFormat {
                     (sessionSerial.opens() ? OPENS : 0) | (seen == 0 ? 0 : WITH_SEEN_REVISION));
             writer.bytes(sessionSerial.session());
             writer.number(sessionSerial.serial());
-            writer.number(sessionSerial.answeredBelow());
+            writer.number(sessionSerial.acknowledgedBelow());
             if (seen != 0) {
                 writer.number(seen);
             }

@@ -9,7 +9,7 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.command.Command.RefusePuts;
+import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
@@ -102,10 +102,10 @@ public final class CommandReader {
         };
     }
 
-    private RefusePuts refusePuts() throws MalformedCommandException {
+    private RejectPuts refusePuts() throws MalformedCommandException {
         var number = number();
         require(number == 0 || number == 1);
-        return new RefusePuts(number == 1);
+        return new RejectPuts(number == 1);
     }
 
     private RaiseVersion raiseVersion() throws MalformedCommandException {

@@ -29,7 +29,7 @@ public sealed interface Command {
 
     /// Makes the store refuse puts until this is taken back, as if it were full. Needs version 1 of
     /// the group: see [RaiseVersion].
-    record RefusePuts(boolean isRefusing) implements Command {}
+    record RejectPuts(boolean isRejecting) implements Command {}
 
     /// From now on, the group uses commands and snapshots of this version (`KvStore.VERSION`). The
     /// leader proposes it when all members understand the version. There is no way back.
@@ -39,8 +39,8 @@ public sealed interface Command {
     record GrantLease(long id, long ttlMillis) implements Command {}
 
     /// Ends a lease and deletes its keys, which is one revision. Of very many keys, only the first
-    /// ones are deleted, and the command must be repeated: see `KvStore.ENDED_KEYS_MAX` and
-    /// `Lease.ENDED_BYTES_MAX`.
+    /// ones are deleted, and the command must be repeated: see `KvStore.REVOKE_KEYS_MAX` and
+    /// `Lease.REVOKE_BYTES_MAX`.
     record RevokeLease(long id) implements Command {}
 
     /// Gives leases their full time again.

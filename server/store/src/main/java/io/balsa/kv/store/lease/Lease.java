@@ -12,7 +12,7 @@ public record Lease(long id, long ttlMillis, long remainingMillis, long renewals
     /// The ends of leases delete no further key with one command once they have deleted so many
     /// bytes. These stay in the heap until they are compacted. Part of the format: must be the same
     /// on every member, forever.
-    public static final long ENDED_BYTES_MAX = 16 << 20;
+    public static final long REVOKE_BYTES_MAX = 16 << 20;
 
     /// A new lease.
     ///

@@ -51,7 +51,7 @@ public final class LeaseCommands {
     /// The ends of leases in one command, which share its limits.
     private final class Ending {
         private int keysLeft = endedKeysMax;
-        private long bytesLeft = Lease.ENDED_BYTES_MAX;
+        private long bytesLeft = Lease.REVOKE_BYTES_MAX;
 
         /// Deletes the lease's keys in order, up to the limits. The lease goes with its last key.
         void end(Lease lease) {

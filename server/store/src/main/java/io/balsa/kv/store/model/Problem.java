@@ -14,7 +14,7 @@ public enum Problem {
             Category.INVALID,
             "transaction looks at too many keys: give it smaller ranges, or read outside of it"),
     /// More than [WorkLimits#answerBytesMax].
-    ANSWER_TOO_LARGE(
+    RESPONSE_TOO_LARGE(
             Category.INVALID,
             "answer is too large: ask for less at a time, with a limit or a smaller range"),
     /// See `KvStore.isFull`.

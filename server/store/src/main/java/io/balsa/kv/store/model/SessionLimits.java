@@ -10,15 +10,15 @@ package io.balsa.kv.store.model;
 ///
 /// @param sessionsMax number of sessions; beyond that, the least recently used are evicted. Also
 ///   the number of tombstones
-/// @param answersMax responses of one session; beyond that, those with the lowest serials are
+/// @param responsesMax responses of one session; beyond that, those with the lowest serials are
 ///   forgotten
 /// @param answerBytesMax approximate bytes of all responses; beyond that, those of the least
 ///   recently used sessions are forgotten. The sessions remain
-public record SessionLimits(int sessionsMax, int answersMax, long answerBytesMax) {
+public record SessionLimits(int sessionsMax, int responsesMax, long answerBytesMax) {
     public static final SessionLimits DEFAULT = new SessionLimits(10_000, 256, 64L << 20);
 
     public SessionLimits {
-        if (sessionsMax <= 0 || answersMax <= 0 || answerBytesMax <= 0) {
+        if (sessionsMax <= 0 || responsesMax <= 0 || answerBytesMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
     }

@@ -25,16 +25,16 @@ package io.balsa.kv.store.model;
 /// @param session the name of the client's session, 1 to [#SESSION_BYTES_MAX] bytes
 /// @param serial the number of the command in the session, from 0 to `Long.MAX_VALUE - 1`
 /// @param opens whether to create the session if it is unknown
-/// @param answeredBelow the client needs no responses of serials below this one any more
+/// @param acknowledgedBelow the client needs no responses of serials below this one any more
 /// @param seenRevision a revision that the store had reached before the first copy of the command
 ///   was sent, or 0
 public record SessionSerial(
-        Bytes session, long serial, boolean opens, long answeredBelow, long seenRevision) {
+        Bytes session, long serial, boolean opens, long acknowledgedBelow, long seenRevision) {
     /// Part of the format: must be the same on every member, forever.
     public static final int SESSION_BYTES_MAX = 64;
 
     /// Without a `seenRevision`.
-    public SessionSerial(Bytes session, long serial, boolean opens, long answeredBelow) {
-        this(session, serial, opens, answeredBelow, 0);
+    public SessionSerial(Bytes session, long serial, boolean opens, long acknowledgedBelow) {
+        this(session, serial, opens, acknowledgedBelow, 0);
     }
 }

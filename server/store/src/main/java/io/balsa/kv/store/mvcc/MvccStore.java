@@ -31,7 +31,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private final History history = new History();
     private final KeyChangeLog log = new KeyChangeLog(NEVER_COMPACTED, FIRST_REVISION);
 
-    private final UnstoredChanges unstored = new UnstoredChanges();
+    private final DeltaTracker unstored = new DeltaTracker();
     private final LeaseTable leases = new LeaseTable();
 
     /// The changes since the last commit.
@@ -66,7 +66,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     /// The changes since the newest snapshot; null if the next one must hold everything.
-    public UnstoredChanges.@Nullable Frozen unstoredChanges() {
+    public DeltaTracker.@Nullable Frozen unstoredChanges() {
         return unstored.freeze(log, latest.bytes() + history.bytes());
     }
 

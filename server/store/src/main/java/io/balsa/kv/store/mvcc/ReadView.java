@@ -4,8 +4,8 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
-import io.balsa.kv.store.storage.LatestPairs;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.LatestKeyValues;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// @param revision the revision of the latest change
 /// @param compactedRevision the first revision that can be read
 public record ReadView(
-        LatestPairs latest, History.Moment history, long revision, long compactedRevision) {
+        LatestKeyValues latest, History.Moment history, long revision, long compactedRevision) {
 
     /// The reason why a range query outside a transaction cannot be answered, or null.
     public @Nullable Problem problem(RangeQuery query) {
@@ -36,7 +36,7 @@ public record ReadView(
 
     /// Passes every key-value at a readable revision to `taker`, in key order.
     public void forEachAt(long revision, Consumer<KeyValue> taker) {
-        new PastPairs(latest, history, revision, WorkBudget.unlimited())
+        new HistoricalKeyValues(latest, history, revision, WorkBudget.unlimited())
                 .scan(
                         KeyRange.ALL,
                         pair -> {
@@ -48,9 +48,9 @@ public record ReadView(
     /// The pairs for a query, which must not have a problem.
     ///
     /// @param budget pays for each key that is read in addition to those in the answer
-    public OrderedPairs at(RangeQuery query, WorkBudget budget) {
+    public OrderedKeyValues at(RangeQuery query, WorkBudget budget) {
         return query.revision() <= 0 || query.revision() >= revision
                 ? latest
-                : new PastPairs(latest, history, query.revision(), budget);
+                : new HistoricalKeyValues(latest, history, query.revision(), budget);
     }
 }

@@ -58,7 +58,7 @@ public final class WorkBudget {
         if (keys < 0) {
             return Problem.TOO_MANY_KEYS;
         }
-        return answerBytes < 0 ? Problem.ANSWER_TOO_LARGE : null;
+        return answerBytes < 0 ? Problem.RESPONSE_TOO_LARGE : null;
     }
 
     /// The cost of visiting a pair, in keys. A store on disk loads its value, needed or not, and

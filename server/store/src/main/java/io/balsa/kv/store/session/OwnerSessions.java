@@ -100,7 +100,7 @@ final class OwnerSessions {
         var session =
                 sessions.computeIfAbsent(serial.session(), name -> new SessionState(name, evicted));
         sessions.putLast(session.name, session);
-        forgetBelow(session, Math.min(serial.answeredBelow(), serial.serial()));
+        forgetBelow(session, Math.min(serial.acknowledgedBelow(), serial.serial()));
         if (!session.responses.isEmpty()) {
             withResponses.addLast(session);
         }

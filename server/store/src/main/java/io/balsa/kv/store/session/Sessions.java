@@ -122,7 +122,7 @@ public final class Sessions {
             return;
         }
         own.remember(session, serial.serial(), response);
-        if (session.responses.size() > limits.answersMax()) {
+        if (session.responses.size() > limits.responsesMax()) {
             own.forgetBelow(session, session.responses.firstKey() + 1);
         }
     }

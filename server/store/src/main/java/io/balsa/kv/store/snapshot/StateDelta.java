@@ -1,6 +1,6 @@
 package io.balsa.kv.store.snapshot;
 
-import io.balsa.kv.store.mvcc.UnstoredChanges;
+import io.balsa.kv.store.mvcc.DeltaTracker;
 import io.balsa.raft.node.StateView;
 
 import java.io.IOException;
@@ -9,7 +9,7 @@ import java.io.OutputStream;
 /// What changed in a store since its newest snapshot.
 ///
 /// @param stored called when this is on disk
-public record StateDelta(StateHeader header, UnstoredChanges.Frozen changes, Runnable stored)
+public record StateDelta(StateHeader header, DeltaTracker.Frozen changes, Runnable stored)
         implements StateView {
     @Override
     public void writeTo(OutputStream out) throws IOException {

@@ -13,7 +13,7 @@ import java.util.List;
 public record StateHeader(
         Revisions revisions,
         int clusterVersion,
-        boolean refusesPuts,
+        boolean rejectsPuts,
         long quota,
         List<Sessions.Frozen> sessions,
         List<Lease> leases,

@@ -54,7 +54,7 @@ public final class StateMerger implements SnapshotMerger {
         writer.list(
                 revisions.compacted() == base.compacted()
                         ? taker -> forEachPair(snapshot, taker)
-                        : taker -> pairsAt(revisions.compacted(), snapshot, taker));
+                        : taker -> keyValuesAt(revisions.compacted(), snapshot, taker));
         writer.list(taker ->
                 forEachChange(
                         snapshot,
@@ -93,7 +93,8 @@ public final class StateMerger implements SnapshotMerger {
     }
 
     /// Passes all pairs at `revision` to `taker`, in the order of their keys.
-    private void pairsAt(long revision, Supplier<InputStream> snapshot, Consumer<KeyValue> taker)
+    private void keyValuesAt(
+            long revision, Supplier<InputStream> snapshot, Consumer<KeyValue> taker)
             throws IOException {
         var from = Bytes.EMPTY;
         while (from != null) {

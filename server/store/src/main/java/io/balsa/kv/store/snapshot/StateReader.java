@@ -64,11 +64,11 @@ final class StateReader {
         var revisions = new Revisions(in.readLong(), in.readLong(), in.readLong());
         lastRevision = revisions.last();
         var clusterVersion = clusterVersion();
-        var refusesPuts = in.readBoolean();
+        var rejectsPuts = in.readBoolean();
         return new StateHeader(
                 revisions,
                 clusterVersion,
-                refusesPuts,
+                rejectsPuts,
                 in.readLong(),
                 sessions(),
                 leases(),

@@ -34,7 +34,7 @@ import java.util.List;
 ///     delta = 'D' u8, the revision that it continues u64, header, changes
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
-///              clusterVersion u32, refusesPuts u8, quota u64
+///              clusterVersion u32, rejectsPuts u8, quota u64
 ///              owners u32, each: name, evicted, tombstones u32, each: name
 ///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
@@ -82,7 +82,7 @@ final class StateWriter {
         data.writeLong(header.revisions().compacted());
         data.writeLong(header.revisions().changesFrom());
         data.writeInt(header.clusterVersion());
-        data.writeBoolean(header.refusesPuts());
+        data.writeBoolean(header.rejectsPuts());
         data.writeLong(header.quota());
         data.writeInt(header.sessions().size());
         for (var owner : header.sessions()) {

@@ -177,7 +177,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     }
 
     @Override
-    public LatestPairs freeze() {
+    public LatestKeyValues freeze() {
         if (frozen == null) {
             frozen = new Moment(List.of(runs.toArray(SortedRun[]::new)), size, bytes);
             generation++;

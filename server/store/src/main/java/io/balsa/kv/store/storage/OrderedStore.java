@@ -6,7 +6,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StateHash;
 
 /// The latest pair of each key, in the order of the keys. Not thread-safe.
-public interface OrderedStore extends LatestPairs {
+public interface OrderedStore extends LatestKeyValues {
     /// Puts `pair`, and replaces the pair with the same key.
     void put(KeyValue pair);
 
@@ -28,7 +28,7 @@ public interface OrderedStore extends LatestPairs {
 
     /// All present pairs in ascending order of their keys. Later changes do not affect them. Cheap,
     /// and readable by any thread.
-    LatestPairs freeze();
+    LatestKeyValues freeze();
 
     /// Are the pairs in the heap? Then it costs nothing to keep one of them elsewhere, too.
     boolean isInMemory();

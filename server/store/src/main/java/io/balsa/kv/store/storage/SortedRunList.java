@@ -13,7 +13,7 @@ import java.util.List;
 /// A search halves its way to the run and then through it. Counting a range adds up the sizes of
 /// the runs between its ends, which a tree of single pairs cannot do: that is what makes the count
 /// that each range answer carries cheap.
-abstract class SortedRunList implements LatestPairs {
+abstract class SortedRunList implements LatestKeyValues {
     /// In the order of their keys, none of them empty.
     final List<SortedRun> runs;
 

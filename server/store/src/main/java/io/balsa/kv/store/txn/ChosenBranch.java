@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 
     /// Meaningless if `budget` was not enough.
-    static ChosenBranch of(Txn txn, OrderedPairs pairs, WorkBudget budget) {
+    static ChosenBranch of(Txn txn, OrderedKeyValues pairs, WorkBudget budget) {
         var succeeded = txn.compares().stream().allMatch(compare -> holds(compare, pairs, budget));
         var operations = succeeded ? txn.success() : txn.failure();
         var inner = new ArrayList<ChosenBranch>();
@@ -51,7 +51,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     }
 
     /// The largest cost of evaluating a compare, in keys.
-    static long cost(Compare compare, OrderedPairs pairs) {
+    static long cost(Compare compare, OrderedKeyValues pairs) {
         var count = pairs.count(compare.keys());
         return 1
                 + count
@@ -63,7 +63,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
                 };
     }
 
-    private static boolean holds(Compare compare, OrderedPairs pairs, WorkBudget budget) {
+    private static boolean holds(Compare compare, OrderedKeyValues pairs, WorkBudget budget) {
         var audit = new Audit(compare, budget);
         pairs.scan(compare.keys(), audit);
         return budget.look(1) && audit.passed();
@@ -97,7 +97,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     }
 
     /// Looks for a pair for which a compare is false.
-    private static final class Audit implements OrderedPairs.Visitor {
+    private static final class Audit implements OrderedKeyValues.Visitor {
         private final Compare compare;
         private final WorkBudget budget;
         private boolean sawPairs;

@@ -50,7 +50,7 @@ public final class QueryExecution {
         var more = changes.size() > changesMax;
         var some = more ? changes.subList(0, changesMax) : changes;
         if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.answerBytesMax()) {
-            return new Rejected(store.revision(), Problem.ANSWER_TOO_LARGE);
+            return new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE);
         }
         return new RangeResult(store.revision(), some, more, some.size());
     }

@@ -9,9 +9,9 @@ import io.balsa.kv.store.model.RangeQuery.Projection;
 import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
-import io.balsa.kv.store.mvcc.PastPairs;
+import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.kv.store.storage.OrderedPairs;
+import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,19 +27,19 @@ final class RangeExecution {
 
     /// The largest number of keys that an answer may have to read. Bytes that are compared or
     /// loaded from disk count as keys, too. Cheap.
-    static long keysToRead(OrderedPairs pairs, RangeQuery query) {
-        if (pairs instanceof PastPairs past) {
+    static long keysToRead(OrderedKeyValues pairs, RangeQuery query) {
+        if (pairs instanceof HistoricalKeyValues past) {
             // The pairs are counted first, and then returned. Their sizes are not known before.
             var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
             return keys
-                    + keys * past.latest().largestPairOnDisk() / ChosenBranch.KEY_BYTES
+                    + keys * past.latest().largestKeyValueOnDisk() / ChosenBranch.KEY_BYTES
                     + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
         var keys = keysToShow(pairs, query);
         return keys + bytesToRead(pairs, query, keys) / ChosenBranch.KEY_BYTES;
     }
 
-    private static long bytesToRead(OrderedPairs pairs, RangeQuery query, long keys) {
+    private static long bytesToRead(OrderedKeyValues pairs, RangeQuery query, long keys) {
         if (query.projection() == Projection.COUNT) {
             return 0;
         }
@@ -50,8 +50,8 @@ final class RangeExecution {
     }
 
     /// The most bytes that this member loads from disk to visit so many keys of a range.
-    static long bytesToLoad(OrderedPairs pairs, KeyRange range, long keys) {
-        var loaded = keys * pairs.largestPairOnDisk();
+    static long bytesToLoad(OrderedKeyValues pairs, KeyRange range, long keys) {
+        var loaded = keys * pairs.largestKeyValueOnDisk();
         return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(range));
     }
 
@@ -61,7 +61,7 @@ final class RangeExecution {
                 && (sort.by() == SortBy.VALUE || (sort.by() == SortBy.KEY && !isInKeyOrder(sort)));
     }
 
-    private static long keysToShow(OrderedPairs pairs, RangeQuery query) {
+    private static long keysToShow(OrderedKeyValues pairs, RangeQuery query) {
         if (query.projection() == Projection.COUNT || query.keys().isSingle()) {
             return 1;
         }
@@ -80,9 +80,9 @@ final class RangeExecution {
     /// earlier revision costs more, because its keys must be read to count them.
     ///
     /// @param weight how much a key counts
-    static void reserve(OrderedPairs pairs, RangeQuery query, int weight, WorkBudget budget) {
+    static void reserve(OrderedKeyValues pairs, RangeQuery query, int weight, WorkBudget budget) {
         var keys = keysToShow(pairs, query);
-        if (query.projection() == Projection.COUNT && pairs instanceof PastPairs) {
+        if (query.projection() == Projection.COUNT && pairs instanceof HistoricalKeyValues) {
             var _ = pairs.count(query.keys()); // Takes each key that it reads from the budget.
         }
         if (!budget.look(keys * weight) || query.projection() == Projection.COUNT) {
@@ -94,7 +94,7 @@ final class RangeExecution {
     }
 
     /// The bytes of the first pairs, up to the limit. Their keys are paid for already.
-    private static long bytes(OrderedPairs pairs, RangeQuery query, WorkBudget budget) {
+    private static long bytes(OrderedKeyValues pairs, RangeQuery query, WorkBudget budget) {
         var found = new long[2];
         pairs.scan(
                 query.keys(),
@@ -107,7 +107,7 @@ final class RangeExecution {
 
     /// The answer. It is meaningless if `budget` was not enough.
     static RangeResult answer(
-            OrderedPairs pairs, RangeQuery query, long revision, WorkBudget budget) {
+            OrderedKeyValues pairs, RangeQuery query, long revision, WorkBudget budget) {
         var count = pairs.count(query.keys());
         if (query.projection() == Projection.COUNT) {
             budget.look(1);
@@ -128,7 +128,7 @@ final class RangeExecution {
 
     /// The first pairs by key, sorted afterwards: one more than the limit, if there are that many.
     private static List<KeyValue> first(
-            OrderedPairs pairs, RangeQuery query, long limit, WorkBudget budget) {
+            OrderedKeyValues pairs, RangeQuery query, long limit, WorkBudget budget) {
         var found = new ArrayList<KeyValue>();
         pairs.scan(
                 query.keys(),
@@ -148,7 +148,7 @@ final class RangeExecution {
     /// The first pairs in the requested order: one more than the limit, if there are that many. It
     /// never holds more than these, so it sorts few pairs.
     private static List<KeyValue> best(
-            OrderedPairs pairs, RangeQuery query, long limit, WorkBudget budget) {
+            OrderedKeyValues pairs, RangeQuery query, long limit, WorkBudget budget) {
         var order = order(query.sort());
         var best = new PriorityQueue<KeyValue>(order.reversed());
         pairs.scan(

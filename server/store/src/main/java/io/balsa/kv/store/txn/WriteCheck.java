@@ -11,7 +11,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Projection;
 import io.balsa.kv.store.model.WorkLimits;
-import io.balsa.kv.store.mvcc.PastPairs;
+import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.ReadView;
 import io.balsa.kv.store.mvcc.WorkBudget;
 
@@ -144,7 +144,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
         switch (operation) {
             case RangeQuery query when query.revision() > 0 -> {
                 // Also for the present revision: the transaction may write before it reads.
-                var past = new PastPairs(latest, view.history(), query.revision(), budget);
+                var past =
+                        new HistoricalKeyValues(latest, view.history(), query.revision(), budget);
                 RangeExecution.reserve(past, query, readWeight, budget);
             }
             case RangeQuery query -> RangeExecution.reserve(latest, query, readWeight, budget);

@@ -119,10 +119,10 @@ class SessionsTest {
         return send(session, serial, true, 0);
     }
 
-    private KvResult send(String session, long serial, boolean opens, long answeredBelow) {
+    private KvResult send(String session, long serial, boolean opens, long acknowledgedBelow) {
         return store.apply(
                 new Put(Bytes.of("k"), Bytes.of(session + serial), true),
-                new SessionSerial(Bytes.of(session), serial, opens, answeredBelow));
+                new SessionSerial(Bytes.of(session), serial, opens, acknowledgedBelow));
     }
 
     private Rejected refused(Problem problem) {

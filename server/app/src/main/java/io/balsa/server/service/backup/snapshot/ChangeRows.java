@@ -48,7 +48,7 @@ final class ChangeRows implements Closeable {
     private static void hashedPairs(StoreContent content, long last, Consumer<KeyValue> taker)
             throws IOException {
         var isEmpty = new boolean[] {true};
-        content.pairsAt(
+        content.keyValuesAt(
                 last,
                 pair -> {
                     isEmpty[0] = false;

@@ -243,12 +243,12 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// The latest one of each key, because etcd may have been stopped while it deleted older ones.
     @Override
     public void pairs(Consumer<KeyValue> taker) throws IOException {
-        pairsAt(compactedRevision, taker);
+        keyValuesAt(compactedRevision, taker);
     }
 
     /// In the order of their keys.
     @Override
-    public void pairsAt(long revision, Consumer<KeyValue> taker) throws IOException {
+    public void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException {
         latest(revision, pair -> pair, taker);
     }
 

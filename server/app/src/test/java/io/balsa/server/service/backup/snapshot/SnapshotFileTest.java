@@ -105,8 +105,8 @@ class SnapshotFileTest {
             for (var at : List.of(store.compactedRevision(), store.revision())) {
                 assertThat(KvHash.of(content, at, small))
                         .isEqualTo(KvHash.of(content, at, SortSpace.HEAP));
-                assertThat(list(taker -> snapshot.pairsAt(at, taker)))
-                        .isEqualTo(list(taker -> content.pairsAt(at, taker)));
+                assertThat(list(taker -> snapshot.keyValuesAt(at, taker)))
+                        .isEqualTo(list(taker -> content.keyValuesAt(at, taker)));
             }
             restored.restore(snapshot);
         }

@@ -2,13 +2,13 @@ package io.balsa.kv.store.storage.rocksdb;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.storage.LatestPairs;
+import io.balsa.kv.store.storage.LatestKeyValues;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
 
 /// Pairs in sections, and how to count them.
-abstract class SectionList implements LatestPairs {
+abstract class SectionList implements LatestKeyValues {
     /// Stands for a section that must be read.
     private static final long UNKNOWN = -1;
 

@@ -1,6 +1,6 @@
 /// The RocksDB storage engine, for data that does not fit in memory.
 ///
-/// Start with [RocksPairs].
+/// Start with [RocksStore].
 @NullMarked
 package io.balsa.kv.store.storage.rocksdb;
 

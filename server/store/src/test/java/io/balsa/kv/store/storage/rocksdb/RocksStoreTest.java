@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-class RocksPairsTest extends OrderedStoreContract {
+class RocksStoreTest extends OrderedStoreContract {
     @TempDir private Path folder;
-    private @Nullable RocksPairs pairs;
+    private @Nullable RocksStore pairs;
 
     @Override
     protected OrderedStore create() throws IOException {
-        pairs = RocksPairs.create(folder.resolve("pairs"), true);
+        pairs = RocksStore.create(folder.resolve("pairs"), true);
         return pairs;
     }
 

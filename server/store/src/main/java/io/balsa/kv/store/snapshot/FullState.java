@@ -10,7 +10,7 @@ import java.io.OutputStream;
 /// A store as it was at one moment.
 ///
 /// @param stored called when this is on disk
-public record WholeState(StateHeader header, ReadView view, KeyChangeLog changes, Runnable stored)
+public record FullState(StateHeader header, ReadView view, KeyChangeLog changes, Runnable stored)
         implements StateView {
     @Override
     public void writeTo(OutputStream out) throws IOException {

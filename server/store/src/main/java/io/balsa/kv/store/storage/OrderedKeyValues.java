@@ -7,7 +7,7 @@ import io.balsa.kv.store.model.KeyValue;
 import org.jspecify.annotations.Nullable;
 
 /// Read access to pairs in the order of their keys.
-public interface OrderedPairs {
+public interface OrderedKeyValues {
     @Nullable KeyValue get(Bytes key);
 
     /// The number of keys in a range. Cheap, however many there are.
@@ -17,7 +17,7 @@ public interface OrderedPairs {
     long bytes(KeyRange keys);
 
     /// No pair that is not in the heap has more bytes. Any thread can ask.
-    default long largestPairOnDisk() {
+    default long largestKeyValueOnDisk() {
         return 0;
     }
 

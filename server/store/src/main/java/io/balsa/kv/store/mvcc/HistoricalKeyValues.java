@@ -3,9 +3,9 @@ package io.balsa.kv.store.mvcc;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.storage.LatestPairs;
-import io.balsa.kv.store.storage.OrderedPairs;
-import io.balsa.kv.store.storage.OrderedPairs.Visitor;
+import io.balsa.kv.store.storage.LatestKeyValues;
+import io.balsa.kv.store.storage.OrderedKeyValues;
+import io.balsa.kv.store.storage.OrderedKeyValues.Visitor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param budget pays for each key that is read. When it is used up, scans end early, and counts
 ///   are wrong.
-public record PastPairs(
-        LatestPairs latest, History.Moment history, long revision, WorkBudget budget)
-        implements OrderedPairs {
+public record HistoricalKeyValues(
+        LatestKeyValues latest, History.Moment history, long revision, WorkBudget budget)
+        implements OrderedKeyValues {
 
     @Override
     public @Nullable KeyValue get(Bytes key) {
@@ -90,7 +90,7 @@ public record PastPairs(
         Merge(History.Moment.Cursor ended, Visitor visitor) {
             this.ended = ended;
             this.visitor = visitor;
-            this.next = PastPairs.this.next(ended);
+            this.next = HistoricalKeyValues.this.next(ended);
         }
 
         @Override
@@ -113,7 +113,7 @@ public record PastPairs(
 
         private void showNext(KeyValue pair) {
             goesOn = visitor.visit(pair);
-            next = goesOn ? PastPairs.this.next(ended) : null;
+            next = goesOn ? HistoricalKeyValues.this.next(ended) : null;
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// They are in the [KeyChangeLog] of the store. What a compaction removes there is kept here until
 /// it is in a snapshot, but no more than a part of the size of the store. Beyond that, the next
 /// snapshot holds the whole state again, and costs little more.
-public final class UnstoredChanges {
+public final class DeltaTracker {
     /// A delta may be so much smaller than the whole state, or more.
     private static final long DELTA_PART = 2;
 

@@ -3,7 +3,7 @@ package io.balsa.kv.store.storage.rocksdb;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.storage.OrderedPairs.Visitor;
+import io.balsa.kv.store.storage.OrderedKeyValues.Visitor;
 import io.balsa.kv.store.storage.rocksdb.SectionList.PairMeasure;
 
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 ///
 /// A value is stored as createRevision, modRevision, version, lease (8 bytes each), place (4) and
 /// the value itself.
-final class PairDatabase implements AutoCloseable {
+final class KeyValueDatabase implements AutoCloseable {
     private static final int HEADER_BYTES = 4 * Long.BYTES + Integer.BYTES;
     private static final int CACHE_BYTES = 64 << 20;
     private static final int BUFFER_BYTES = 32 << 20;
@@ -62,7 +62,7 @@ final class PairDatabase implements AutoCloseable {
 
     private boolean isClosed;
 
-    private PairDatabase(
+    private KeyValueDatabase(
             RocksDB rocks, WriteOptions unlogged, ReadOptions reading, List<RocksObject> parts) {
         this.rocks = rocks;
         this.unlogged = unlogged;
@@ -71,7 +71,7 @@ final class PairDatabase implements AutoCloseable {
     }
 
     /// @param folder empty or missing
-    static PairDatabase create(Path folder, boolean compresses) throws IOException {
+    static KeyValueDatabase create(Path folder, boolean compresses) throws IOException {
         RocksDB.loadLibrary();
         var cache = new LRUCache(CACHE_BYTES);
         var filter = new BloomFilter(FILTER_BITS);
@@ -96,7 +96,7 @@ final class PairDatabase implements AutoCloseable {
         var parts = new ArrayList<RocksObject>(List.of(reading, unlogged, options, filter, cache));
         try {
             var rocks = RocksDB.open(options, folder.toString());
-            return new PairDatabase(rocks, unlogged, reading, parts);
+            return new KeyValueDatabase(rocks, unlogged, reading, parts);
         } catch (RocksDBException failure) {
             parts.forEach(RocksObject::close);
             throw new IOException("RocksDB: " + failure.getMessage(), failure);
@@ -250,7 +250,7 @@ final class PairDatabase implements AutoCloseable {
         }
     }
 
-    private record Release(PairDatabase database, Snapshot snapshot, ReadOptions options)
+    private record Release(KeyValueDatabase database, Snapshot snapshot, ReadOptions options)
             implements Runnable {
         @Override
         public void run() {

@@ -4,7 +4,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StateHash;
-import io.balsa.kv.store.storage.LatestPairs;
+import io.balsa.kv.store.storage.LatestKeyValues;
 import io.balsa.kv.store.storage.OrderedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -19,8 +19,8 @@ import java.util.List;
 ///
 /// In memory there is a list of sections: where each begins, and how much is in it. So counting a
 /// range reads only the sections at its ends.
-public final class RocksPairs extends SectionList implements OrderedStore, AutoCloseable {
-    private final PairDatabase database;
+public final class RocksStore extends SectionList implements OrderedStore, AutoCloseable {
+    private final KeyValueDatabase database;
     private long size;
     private long bytes;
     private long digest;
@@ -37,7 +37,7 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     /// No key is after this one. A snapshot has its keys in order, so they need not be looked for.
     private Bytes greatest = Bytes.EMPTY;
 
-    private RocksPairs(PairDatabase database) {
+    private RocksStore(KeyValueDatabase database) {
         super(new ArrayList<>());
         this.database = database;
     }
@@ -45,8 +45,8 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     /// Creates an empty store. It is of no use after a restart.
     ///
     /// @param folder empty or missing
-    public static RocksPairs create(Path folder, boolean compresses) throws IOException {
-        return new RocksPairs(PairDatabase.create(folder, compresses));
+    public static RocksStore create(Path folder, boolean compresses) throws IOException {
+        return new RocksStore(KeyValueDatabase.create(folder, compresses));
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     }
 
     @Override
-    public long largestPairOnDisk() {
+    public long largestKeyValueOnDisk() {
         return largestPair;
     }
 
@@ -194,7 +194,7 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
     }
 
     @Override
-    public LatestPairs freeze() {
+    public LatestKeyValues freeze() {
         if (frozen == null) {
             frozen = new Moment(List.copyOf(sections), database);
         }
@@ -215,10 +215,10 @@ public final class RocksPairs extends SectionList implements OrderedStore, AutoC
 
     /// The pairs at one moment.
     private static final class Moment extends SectionList {
-        private final PairDatabase database;
-        private final PairDatabase.Moment moment;
+        private final KeyValueDatabase database;
+        private final KeyValueDatabase.Moment moment;
 
-        Moment(List<Section> sections, PairDatabase database) {
+        Moment(List<Section> sections, KeyValueDatabase database) {
             super(sections);
             this.database = database;
             this.moment = database.freeze();
