@@ -45,7 +45,6 @@ public final class ConsoleRoutes {
     /// The files in this package, except for [#SETTINGS].
     static final List<String> OWN_FILES =
             List.of(
-                    INDEX,
                     "access.js",
                     "actions.js",
                     "activity.js",
@@ -54,11 +53,12 @@ public final class ConsoleRoutes {
                     "bytes.js",
                     "charts.js",
                     "chinese.js",
-                    "difference.js",
+                    "components.js",
+                    "diff.js",
                     "entry.js",
                     "events.js",
-                    "folders.js",
                     "history.js",
+                    "i18n.js",
                     "icon.svg",
                     "keys.js",
                     "leases.js",
@@ -67,17 +67,16 @@ public final class ConsoleRoutes {
                     "measurements.js",
                     "members.js",
                     "overview.js",
-                    "parts.js",
                     "permissions.js",
-                    "place.js",
+                    "prefixes.js",
                     "queues.js",
+                    "router.js",
                     "services.js",
                     "storage.js",
                     "style.css",
                     "times.js",
                     "transaction.js",
-                    "watch.js",
-                    "words.js");
+                    "watch.js");
 
     /// Files of libraries, as they were published: name and resource.
     static final Map<String, String> LIBRARIES =

@@ -1,12 +1,12 @@
-/** Users, roles, and what they may do. */
+/** Users, roles and permissions. */
 import {html, useState} from './preact.js';
 import {Change, quoted} from './actions.js';
 import {connection, read} from './api.js';
 import {Bytes, after, ofText, toText} from './bytes.js';
-import {Empty, Failure, Field, Table, Title, useLive} from './parts.js';
+import {Empty, Failure, Field, Table, Title, useLive} from './components.js';
 import {ROOT, permission, reason} from './permissions.js';
-import {here, refine} from './place.js';
-import {t} from './words.js';
+import {currentRoute, replaceRoute} from './router.js';
+import {t} from './i18n.js';
 
 async function load(signal) {
     const [{enabled}, {users = []}, {roles = []}] = await Promise.all([
@@ -36,39 +36,39 @@ function Keys({of: {key, end}}) {
     }
     return end === after(key)
         ? html`<${Bytes} of=${key} />…`
-        : html`${t('from')} <${Bytes} of=${key} /> ${t('to before')} <${Bytes} of=${end} />`;
+        : html`${t('from')} <${Bytes} of=${key} /> ${t('up to (excluding)')} <${Bytes} of=${end} />`;
 }
 
 const KINDS = {READ: 'read', WRITE: 'write', READWRITE: 'read and write'};
 
-function Question({access, place}) {
-    const asked = toText(place.user ?? '');
-    const user = (access.users.find(({name}) => name === asked) ?? access.users[0]).name;
-    const kind = place.kind === 'READ' ? 'READ' : 'WRITE';
-    const key = toText(place.key ?? '') ?? '';
+function PermissionCheck({access, route}) {
+    const requested = toText(route.user ?? '');
+    const user = (access.users.find(({name}) => name === requested) ?? access.users[0]).name;
+    const kind = route.kind === 'READ' ? 'READ' : 'WRITE';
+    const key = toText(route.key ?? '') ?? '';
     const why = reason(access, user, kind, ofText(key));
     const put = name => event =>
-        refine('access', {user: ofText(user), ...here().values, [name]: ofText(event.target.value)});
+        replaceRoute('access', {user: ofText(user), ...currentRoute().values, [name]: ofText(event.target.value)});
     return html`
-        <h2>${t('Who may do what?')}</h2>
+        <h2>${t('Check permissions')}</h2>
         <div class="bar">
-            ${t('May')}
+            ${t('Can')}
             <select aria-label=${t('User')} value=${user} onChange=${put('user')}>
                 ${access.users.map(({name}) => html`<option value=${name}>${name}</option>`)}</select>
-            <select aria-label=${t('Kind of access')} value=${kind} onChange=${put('kind')}>
+            <select aria-label=${t('Access type')} value=${kind} onChange=${put('kind')}>
                 <option value="READ">${t('read')}</option><option value="WRITE">${t('write')}</option></select>
-            <input class="wide" aria-label=${t('Key')} placeholder=${t('a key')} value=${key} onInput=${put('key')} />
+            <input class="wide" aria-label=${t('Key')} placeholder=${t('key')} value=${key} onInput=${put('key')} />
         </div>
         <p role="status">${key && (why
-            ? html`<strong>${t('Yes,')}</strong> ${t('by the role {0}', why.role)}
+            ? html`<strong>${t('Yes,')}</strong> ${t('via the role {0}', why.role)}
                 ${why.permission && html` (<${Keys} of=${why.permission} />)`}`
-            : html`<strong class="bad">${t('No.')}</strong> ${t('None of the roles permits it.')}`)}
+            : html`<strong class="bad">${t('No.')}</strong> ${t('None of the user’s roles permits it.')}`)}
             ${key && !access.isOn
-                && html`<small> ${t('While users are off, everybody may do everything.')}</small>`}</p>`;
+                && html`<small> ${t('Permissions are not enforced while authentication is disabled.')}</small>`}</p>`;
 }
 
-/** The command that takes a permission away. */
-function revoking(role, key, end) {
+/** The command that revokes a permission. */
+function revokeCommand(role, key, end) {
     if (!end) {
         return {balsa: `role revoke-permission ${role} ${quoted(key)}`};
     }
@@ -82,7 +82,7 @@ function revoking(role, key, end) {
         : {balsa: `role revoke-permission ${role} ${quoted(key)} ${quoted(end)}`};
 }
 
-/** The dialogs: each has its fields, and makes a request of what was typed. */
+/** The dialogs. Each has fields, and builds a request from their values. */
 function dialogs(access) {
     const roles = access.roles.map(({name}) => name);
     return {
@@ -99,13 +99,13 @@ function dialogs(access) {
                 balsa: `user passwd ${quoted(ofText(name))}`}),
         }),
         grantRole: user => ({
-            title: t('Give {0} a role', user), verb: t('Grant'),
+            title: t('Grant a role to {0}', user), verb: t('Grant'),
             fields: [{name: 'role', label: t('Role'), options: roles.includes(ROOT) ? roles : [...roles, ROOT]}],
             request: typed => ({call: 'auth/user/grant', body: {user, ...typed},
                 balsa: `user grant-role ${quoted(ofText(user))} ${quoted(ofText(typed.role))}`}),
         }),
         revokeRole: (name, role) => ({
-            title: t('Take the role {1} from {0}?', name, role), verb: t('Revoke'), isDangerous: true, fields: [],
+            title: t('Revoke the role {1} from {0}?', name, role), verb: t('Revoke'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/user/revoke', body: {name, role},
                 balsa: `user revoke-role ${quoted(ofText(name))} ${quoted(ofText(role))}`}),
         }),
@@ -125,10 +125,10 @@ function dialogs(access) {
                 balsa: `role delete ${quoted(ofText(role))}`}),
         }),
         permit: name => ({
-            title: t('Permit something to {0}', name), verb: t('Grant'),
+            title: t('Grant a permission to {0}', name), verb: t('Grant'),
             fields: [
-                {name: 'permType', label: t('Kind of access'), options: Object.keys(KINDS)},
-                {name: 'prefix', label: t('Keys that begin with'), isOptional: true},
+                {name: 'permType', label: t('Access type'), options: Object.keys(KINDS)},
+                {name: 'prefix', label: t('Key prefix'), isOptional: true},
             ],
             request: ({permType, prefix}) => {
                 const key = ofText(prefix);
@@ -143,18 +143,18 @@ function dialogs(access) {
             },
         }),
         forbid: (role, {key, end}) => ({
-            title: t('Take this permission from {0}?', role), verb: t('Revoke'), isDangerous: true, fields: [],
+            title: t('Revoke this permission from {0}?', role), verb: t('Revoke'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/role/revoke', body: {role, key: btoa(key), range_end: btoa(end)},
-                ...revoking(quoted(ofText(role)), key, end)}),
+                ...revokeCommand(quoted(ofText(role)), key, end)}),
         }),
         enable: () => ({
-            title: t('Ask everybody who they are?'), verb: t('Turn on'), fields: [],
-            text: t('From then on, requests need a user whose roles permit them. The user root must exist with the role root.'),
+            title: t('Enable authentication?'), verb: t('Enable'), fields: [],
+            text: t('Requests will then require a user whose roles permit them. The user root must exist and have the role root.'),
             request: () => ({call: 'auth/enable', body: {}, balsa: 'auth enable'}),
         }),
         disable: () => ({
-            title: t('Let everybody do everything?'), verb: t('Turn off'), isDangerous: true, fields: [],
-            text: t('Whoever reaches a member may then read and change all keys.'),
+            title: t('Disable authentication?'), verb: t('Disable'), isDangerous: true, fields: [],
+            text: t('Anyone who can reach a member will be able to read and write all keys.'),
             request: () => ({call: 'auth/disable', body: {}, balsa: 'auth disable'}),
         }),
     };
@@ -182,9 +182,9 @@ function AccessDialog({title, verb, isDangerous, text, fields, request, onClose,
         <//>`;
 }
 
-export default function Access({place}) {
+export default function Access({route}) {
     const [dialog, open] = useState(null);
-    const {value: access, error, again} = useLive(load, [], 10_000);
+    const {value: access, error, reload} = useLive(load, [], 10_000);
     if (!access) {
         return html`<${Title} title=${t('Access')} /><${Failure} error=${error} />`;
     }
@@ -202,13 +202,13 @@ export default function Access({place}) {
     ];
     const roles = [
         {name: t('Role'), kind: 'narrow', cell: ({name}) => html`<strong>${name}</strong>`},
-        {name: t('May'), cell: ({name, permissions}) => html`
+        {name: t('Permissions'), cell: ({name, permissions}) => html`
             ${permissions.map(each => html`
                 <span class="tag">
                     ${t(KINDS[each.kind])} <${Keys} of=${each} />
                     ${button('×', kinds.forbid(name, each), t('Revoke'))}
                 </span>`)}
-            ${name === ROOT ? t('everything') : button(t('Permit …'), kinds.permit(name))}`},
+            ${name === ROOT ? t('everything') : button(t('Grant permission …'), kinds.permit(name))}`},
         {name: '', kind: 'end', cell: ({name}) => button(t('Delete'), kinds.deleteRole(name))},
     ];
     return html`
@@ -216,20 +216,20 @@ export default function Access({place}) {
             <button onClick=${() => open(kinds.addUser())}>${t('Add a user')}</button> ${' '}
             <button onClick=${() => open(kinds.addRole())}>${t('Add a role')}</button> ${' '}
             <button onClick=${() => open(access.isOn ? kinds.disable() : kinds.enable())}>
-                ${access.isOn ? t('Turn users off') : t('Turn users on')}</button>`} />
+                ${access.isOn ? t('Disable authentication') : t('Enable authentication')}</button>`} />
         <p class=${access.isOn ? '' : 'notice'}>${access.isOn
-            ? t('Requests need a user whose roles permit them.')
-            : t('Everybody who reaches a member may read and change everything. To change that, add the user root with the role root, and turn users on.')}</p>
+            ? t('Authentication is enabled: requests require a user whose roles permit them.')
+            : t('Authentication is disabled: anyone who can reach a member can read and write everything. To enable it, first add the user root with the role root.')}</p>
         <${Failure} error=${error} />
         ${access.users.length
             ? html`
                 <h2>${t('Users')}</h2>
                 <${Table} caption=${t('Users')} columns=${users} rows=${access.users} id=${({name}) => name} />`
-            : html`<${Empty}>${t('There are no users yet.')}<//>`}
+            : html`<${Empty}>${t('No users yet.')}<//>`}
         ${access.roles.length > 0 && html`
             <h2>${t('Roles')}</h2>
             <${Table} caption=${t('Roles')} columns=${roles} rows=${access.roles} id=${({name}) => name} />`}
-        ${access.users.length > 0 && html`<${Question} access=${access} place=${place} />`}
+        ${access.users.length > 0 && html`<${PermissionCheck} access=${access} route=${route} />`}
         ${dialog && html`
-            <${AccessDialog} key=${dialog.title} ...${dialog} onClose=${() => open(null)} onDone=${again} />`}`;
+            <${AccessDialog} key=${dialog.title} ...${dialog} onClose=${() => open(null)} onDone=${reload} />`}`;
 }

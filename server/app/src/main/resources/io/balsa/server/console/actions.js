@@ -1,9 +1,9 @@
-/** What readers do: copy, download and change. Apart from `parts.js`, since the first view needs none of it. */
+/** User actions: copy, download and change. Separate from `components.js`, because the first view needs none of them. */
 import {html, useState} from './preact.js';
 import {change, connection} from './api.js';
 import {toText} from './bytes.js';
-import {Dialog, Failure} from './parts.js';
-import {t} from './words.js';
+import {Dialog, Failure} from './components.js';
+import {t} from './i18n.js';
 
 export function Copy({text}) {
     const [isDone, set] = useState(false);
@@ -15,7 +15,7 @@ export function Copy({text}) {
     return html`<button type="button" class="quiet" onClick=${copy}>${isDone ? t('Copied') : t('Copy')}</button>`;
 }
 
-/** Browsers offer their clipboard only to pages that came over TLS or from this machine. */
+/** The Clipboard API is available only over TLS or on localhost. */
 async function copyText(text) {
     if (navigator.clipboard) {
         return navigator.clipboard.writeText(text);
@@ -28,14 +28,14 @@ async function copyText(text) {
     area.remove();
 }
 
-/** Gives the reader a file, which is made of `parts` as a `Blob` is. */
+/** Downloads a file made of the `Blob` parts `parts`. */
 export function download(name, parts) {
     const target = URL.createObjectURL(new Blob(parts));
     Object.assign(document.createElement('a'), {href: target, download: name}).click();
     setTimeout(() => URL.revokeObjectURL(target), 60_000);
 }
 
-/** A word for a shell, whatever bytes it has. */
+/** Quotes arbitrary bytes as one shell word. */
 export function quoted(bytes) {
     if (!bytes) {
         return "''";
@@ -53,8 +53,8 @@ export function quoted(bytes) {
 }
 
 /**
- * The same action for a terminal: as a command of `balsa`, if there is one, and with curl, whose
- * answer may go through a `pipe`. `ConsoleCommandsTest` parses what views give as `balsa`.
+ * Shows the equivalent `balsa` command, if any, and curl command, whose output may go through `pipe`.
+ * `ConsoleCommandsTest` parses the `balsa` commands of all views.
  */
 export function Commands({balsa, call, body, pipe}) {
     const {address, user} = connection;
@@ -66,27 +66,27 @@ export function Commands({balsa, call, body, pipe}) {
     ].filter(Boolean);
     return html`
         <details class="commands">
-            <summary>${t('In a terminal')}</summary>
+            <summary>${t('Command line')}</summary>
             ${lines.map(line => html`<div><code>${line}</code><${Copy} text=${line} /></div>`)}
         </details>`;
 }
 
 /**
- * Asks before it changes something, and shows the same change as a command.
+ * A confirmation dialog for a change, which also shows the equivalent commands.
  *
- * `request` has the `call` of etcd's API with its `body`, and the arguments of `balsa`. `carryOut`
- * may replace what is done with it. `onDone` gets the answer when the window is closed.
+ * `request` holds the etcd API `call`, its `body`, and the `balsa` arguments. `execute` optionally overrides
+ * how it is sent. `onDone` receives the response after the dialog has closed.
  */
 export function Change(props) {
-    const {title, verb, request, carryOut, onDone, onClose, isDangerous, isReady = true, children} = props;
+    const {title, verb, request, execute, onDone, onClose, isDangerous, isReady = true, children} = props;
     const [state, set] = useState({});
     const submit = async event => {
         event.preventDefault();
         set({isBusy: true});
         try {
-            const answer = await (carryOut ? carryOut() : change(request.call, request.body));
+            const response = await (execute ? execute() : change(request.call, request.body));
             onClose();
-            onDone?.(answer);
+            onDone?.(response);
         } catch (error) {
             set({error});
         }

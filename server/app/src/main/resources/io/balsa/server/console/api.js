@@ -1,52 +1,52 @@
 /**
- * Requests to the members, with the rights of whoever is logged in. Reads go on with another member
- * when one does not answer. Changes do not, because the first member may have made them.
+ * Requests to the members, as the logged-in user. Reads fail over to another member. Writes do not, because
+ * the first member may have applied them.
  */
 import {useLayoutEffect, useReducer} from './preact.js';
-import {t} from './words.js';
+import {t} from './i18n.js';
 
 const SESSION = 'balsa.session';
 
-/** Longer than members look for a leader, before they say that there is none. */
-const ANSWER_MILLIS = 10_000;
+/** Longer than a member waits for a leader before it reports that there is none. */
+const TIMEOUT_MILLIS = 10_000;
 
-/** Members come and go seldom. */
+/** Membership rarely changes. */
 const MEMBERS_MILLIS = 15_000;
 
-/** A session ends when nobody has touched the page for so long. */
+/** A session expires after this much inactivity. */
 const IDLE_MILLIS = 30 * 60_000;
 
-/** Where this page came from. */
+/** The base URL of the member that served this page. */
 const home = new URL('..', location.href).href;
 
-/** What the page knows about its connection. Use `useConnection` in views. */
+/** The connection state. Use `useConnection` in views. */
 export const connection = {
-    /** The address of the member that answers the requests of this page. */
+    /** The address of the member that this page currently uses. */
     address: home,
     /** The addresses of the members by id. */
     members: new Map(),
-    /** Why the page has changed to another member, or null. */
+    /** A notice about a failover, or null. */
     notice: null,
-    /** Does the member of this page belong to no group any more? Then the others refuse the page. */
-    isOutside: false,
-    /** Does no member answer? */
-    isLost: false,
+    /** Whether the member that served this page was removed. The others then reject the page's origin. */
+    isRemoved: false,
+    /** Whether all members are unreachable. */
+    isDisconnected: false,
     /** The name of the user; null if nobody is logged in. */
     user: null,
-    /** Has the session ended, or is one needed? */
+    /** Whether the session has expired, or a login is required. */
     needsLogin: false,
-    /** May this console change anything? */
+    /** False if the console is read-only. */
     changes: true,
 };
 
 let session = JSON.parse(sessionStorage.getItem(SESSION) ?? 'null');
 connection.user = session?.name ?? null;
 
-/** Kept in memory only: tokens end after minutes, and this gets the next one. */
+/** Kept in memory only, to renew the token, which expires after minutes. */
 let password = null;
-let touched = Date.now();
+let lastActivity = Date.now();
 for (const event of ['pointerdown', 'keydown']) {
-    addEventListener(event, () => (touched = Date.now()), {capture: true, passive: true});
+    addEventListener(event, () => (lastActivity = Date.now()), {capture: true, passive: true});
 }
 
 const listeners = new Set();
@@ -59,7 +59,7 @@ function update(changes) {
     }
 }
 
-/** The connection; the view is drawn again when it changes. */
+/** Returns the connection state, and re-renders the view when it changes. */
 export function useConnection() {
     const [, redraw] = useReducer(count => count + 1, 0);
     useLayoutEffect(() => {
@@ -69,57 +69,54 @@ export function useConnection() {
     return connection;
 }
 
-/** A request that failed, with a message for people. */
-export class Problem extends Error {
+/** A failed request, with a human-readable message. */
+export class ApiError extends Error {
     constructor(message, status = 0) {
         super(message);
         this.status = status;
     }
 }
 
-/** Calls etcd's API. For calls that change nothing. */
+/** Calls a read-only method of the etcd API. */
 export async function read(call, body = {}, signal = undefined) {
     return (await fetchAnywhere(`v3/${call}`, body, signal)).json();
 }
 
-/** Gets something from a member's other routes. */
+/** Sends a GET to one of Balsa's own routes. */
 export async function get(path, signal = undefined) {
     return (await fetchAnywhere(path, undefined, signal)).json();
 }
 
-/** Asks one of the members' other routes that take a body, and change nothing. */
+/** Sends a read-only POST to one of Balsa's own routes. */
 export async function post(path, body, signal = undefined) {
     return (await fetchAnywhere(path, body, signal)).json();
 }
 
-/** Calls etcd's API for a change, which is never sent twice. */
+/** Calls a mutating method of the etcd API. Never retries. */
 export async function change(call, body = {}, address = connection.address) {
     try {
         return await (await fetchFrom(address, `v3/${call}`, body)).json();
-    } catch (problem) {
-        if (isUnreachable(problem)) {
-            read('cluster/member/list').catch(() => {}); // Finds another member.
-            throw new Problem(
-                t('The member has not answered. The change may have been made: look before you repeat it.'));
+    } catch (error) {
+        if (isUnreachable(error)) {
+            read('cluster/member/list').catch(() => {}); // Triggers a failover.
+            throw new ApiError(
+                t('The member did not respond. The change may have been applied: check before retrying.'));
         }
-        throw problem;
+        throw error;
     } finally {
-        forgetMembers();
+        invalidateMembers();
     }
 }
 
-/** Gets something from one member and no other. Fails after `millis`. */
-export async function ask(address, path, body = undefined, millis = 3000) {
+/** Queries one specific member, without failover. Times out after `millis`. */
+export async function fetchJson(address, path, body = undefined, millis = 3000) {
     return (await fetchFrom(address, path, body, AbortSignal.timeout(millis))).json();
 }
 
-/**
- * The messages of a call that answers with many, as of a watch. Ends with a `Problem` when the
- * connection does.
- */
+/** Yields the messages of a streaming call, such as a watch. Throws an `ApiError` if the stream fails. */
 export async function* stream(call, body, signal) {
-    const answer = await fetchAnywhere(`v3/${call}`, body, signal, true);
-    const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+    const response = await fetchAnywhere(`v3/${call}`, body, signal, true);
+    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     let rest = '';
     for (;;) {
         const {value, done} = await reader.read();
@@ -131,65 +128,65 @@ export async function* stream(call, body, signal) {
         for (const line of lines.filter(Boolean)) {
             const message = JSON.parse(line);
             if (message.error) {
-                throw new Problem(plain(message.error.message), message.error.http_code);
+                throw new ApiError(plain(message.error.message), message.error.http_code);
             }
             yield message.result;
         }
     }
 }
 
-function isUnreachable(problem) {
-    return problem instanceof TypeError || problem.name === 'TimeoutError';
+function isUnreachable(error) {
+    return error instanceof TypeError || error.name === 'TimeoutError';
 }
 
-/** Has the member answered that it cannot serve now? Another one may be better off. */
-function isUnable(problem) {
-    return [502, 503, 504].includes(problem.status);
+/** Whether the member reported that it is unavailable. Another member may not be. */
+function isUnavailable(error) {
+    return [502, 503, 504].includes(error.status);
 }
 
 async function fetchAnywhere(path, body, signal, isStream = false) {
     const others = [...connection.members.values(), home]
         .filter(address => address !== connection.address);
-    let answered = null;
+    let unavailable = null;
     for (const address of [connection.address, ...new Set(others)]) {
-        const limits = isStream ? [] : [AbortSignal.timeout(ANSWER_MILLIS)];
+        const limits = isStream ? [] : [AbortSignal.timeout(TIMEOUT_MILLIS)];
         const until = AbortSignal.any([...limits, ...(signal ? [signal] : [])]);
         try {
-            const answer = await fetchFrom(address, path, body, until);
-            moveTo(address);
-            return answer;
-        } catch (problem) {
-            if (signal?.aborted || !(isUnreachable(problem) || isUnable(problem))) {
-                throw problem;
+            const response = await fetchFrom(address, path, body, until);
+            failOver(address);
+            return response;
+        } catch (error) {
+            if (signal?.aborted || !(isUnreachable(error) || isUnavailable(error))) {
+                throw error;
             }
-            answered ??= isUnable(problem) ? problem : null;
+            unavailable ??= isUnavailable(error) ? error : null;
         }
     }
-    if (answered) {
-        throw answered;
+    if (unavailable) {
+        throw unavailable;
     }
-    update({isLost: true});
-    throw new Problem(t('No member answers.'));
+    update({isDisconnected: true});
+    throw new ApiError(t('No member is reachable.'));
 }
 
-/** The reader has read the notice. */
+/** Dismisses the failover notice. */
 export function dismissNotice() {
     update({notice: null});
 }
 
-function moveTo(address) {
+function failOver(address) {
     if (address !== connection.address) {
         const [from, to] = [connection.address, address].map(each => new URL(each).host);
-        forgetMembers();
+        invalidateMembers();
         update({
             address,
-            notice: t('{0} has stopped answering. This page goes on with {1}.', from, to),
+            notice: t('{0} stopped responding. Switched to {1}.', from, to),
         });
     }
-    update({isLost: false});
+    update({isDisconnected: false});
 }
 
-async function fetchFrom(address, path, body, signal = AbortSignal.timeout(ANSWER_MILLIS)) {
+async function fetchFrom(address, path, body, signal = AbortSignal.timeout(TIMEOUT_MILLIS)) {
     const send = () =>
         fetch(address + path, {
             method: body === undefined ? 'GET' : 'POST',
@@ -197,50 +194,50 @@ async function fetchFrom(address, path, body, signal = AbortSignal.timeout(ANSWE
             body: body === undefined ? undefined : json(body),
             signal,
         });
-    let answer = await send();
-    if (answer.status === 401 && await renew()) {
-        answer = await send();
+    let response = await send();
+    if (response.status === 401 && await renew()) {
+        response = await send();
     }
-    if (answer.ok) {
-        return answer;
+    if (response.ok) {
+        return response;
     }
-    const said = await answer.json().catch(() => ({}));
-    const message = plain(said.message ?? said.error ?? answer.statusText);
-    if (answer.status === 401 || message === 'user name is empty') {
+    const data = await response.json().catch(() => ({}));
+    const message = plain(data.message ?? data.error ?? response.statusText);
+    if (response.status === 401 || message === 'user name is empty') {
         update({needsLogin: true});
     }
-    throw new Problem(message, answer.status);
+    throw new ApiError(message, response.status);
 }
 
-/** A list is several messages to a call that takes many. */
+/** An array becomes a sequence of messages, for client-streaming calls. */
 function json(body) {
     return Array.isArray(body) ? body.map(each => JSON.stringify(each)).join('') : JSON.stringify(body);
 }
 
-/** Without the name of the server, with which etcd's messages begin. */
+/** Strips the server prefix from etcd's error messages. */
 function plain(message) {
     return String(message).replace(/^(etcdserver|balsa): /, '');
 }
 
-/** Gets a new token for the same user. Returns whether that was possible. */
+/** Renews the current user's token. Returns whether it succeeded. */
 async function renew() {
-    if (password === null || Date.now() - touched > IDLE_MILLIS) {
+    if (password === null || Date.now() - lastActivity > IDLE_MILLIS) {
         return false;
     }
     return logIn(session.name, password).then(() => true, () => false);
 }
 
 export async function logIn(name, secret) {
-    const answer = await fetch(`${connection.address}v3/auth/authenticate`, {
+    const response = await fetch(`${connection.address}v3/auth/authenticate`, {
         method: 'POST',
         body: JSON.stringify({name, password: secret}),
     });
-    const said = await answer.json();
-    if (!answer.ok) {
-        throw new Problem(plain(said.message ?? said.error), answer.status);
+    const data = await response.json();
+    if (!response.ok) {
+        throw new ApiError(plain(data.message ?? data.error), response.status);
     }
     password = secret;
-    remember({name, token: said.token});
+    remember({name, token: data.token});
 }
 
 /** Uses the token of the file `admin.token_file`. */
@@ -262,21 +259,18 @@ export function logOut() {
 let found = null;
 let foundAt = 0;
 
-/**
- * Learns which members there are. Each view may call it, and an answer serves all of them for some
- * seconds; it is the list of etcd.
- */
+/** Returns etcd's member list. The result is cached for a few seconds and shared by all views. */
 export function findMembers() {
     if (!found || Date.now() - foundAt > MEMBERS_MILLIS) {
         foundAt = Date.now();
         found = readMembers();
-        found.catch(forgetMembers);
+        found.catch(invalidateMembers);
     }
     return found;
 }
 
-/** The members may be others now. */
-export function forgetMembers() {
+/** Invalidates the cached member list. */
+export function invalidateMembers() {
     found = null;
 }
 
@@ -290,11 +284,11 @@ async function readMembers() {
         }
     }
     connection.members = known;
-    update({isOutside: connection.address === home && !members.some(({ID}) => ID === header.member_id)});
+    update({isRemoved: connection.address === home && !members.some(({ID}) => ID === header.member_id)});
     return members;
 }
 
-/** Asks what the views have to know. They are drawn meanwhile. */
+/** Fetches the settings, auth status and members in the background. */
 export function begin() {
     get('console/settings.json').then(({changes}) => update({changes}), () => {});
     read('auth/status').then(

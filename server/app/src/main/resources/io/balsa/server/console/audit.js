@@ -1,25 +1,25 @@
-/** Who did what, from where, as the members have logged it. */
+/** The members' audit logs. */
 import {html} from './preact.js';
-import {ask, connection, findMembers} from './api.js';
+import {fetchJson, connection, findMembers} from './api.js';
 import {Bytes, ofText, toText} from './bytes.js';
-import {Empty, Failure, Table, Title, useLive} from './parts.js';
-import {refine} from './place.js';
-import {clockTime, many, t} from './words.js';
+import {Empty, Failure, Table, Title, useLive} from './components.js';
+import {replaceRoute} from './router.js';
+import {clockTime, many, t} from './i18n.js';
 
 const LINES_SHOWN = 500;
 
-/** The lines of all members together. A user without the role `root` gets the error of the first. */
+/** Merges the lines of all members. A user without the role `root` gets the first member's error. */
 async function load() {
     await findMembers();
     const errors = [];
-    const answers = await Promise.all([...connection.members].map(async ([id, address]) => {
-        const answer = await ask(address, 'audit').catch(error => errors.push(error) && null);
-        return answer && {
-            ...answer,
-            lines: answer.lines.map((line, at) => ({...line, member: id, id: `${id} ${answer.lines.length - at}`})),
+    const responses = await Promise.all([...connection.members].map(async ([id, address]) => {
+        const response = await fetchJson(address, 'audit').catch(error => errors.push(error) && null);
+        return response && {
+            ...response,
+            lines: response.lines.map((line, at) => ({...line, member: id, id: `${id} ${response.lines.length - at}`})),
         };
     }));
-    const found = answers.filter(Boolean);
+    const found = responses.filter(Boolean);
     if (!found.length) {
         throw errors[0];
     }
@@ -29,23 +29,23 @@ async function load() {
     };
 }
 
-/** A line is `WHO at ADDRESS: WHAT: OUTCOME`. What somebody did may contain anything. */
+/** Parses `USER at ADDRESS: ACTION: OUTCOME`. The action may contain anything. */
 function parse(text) {
-    const [, who, address, what, outcome] = text.match(/^(.*?) at (.*?): (.*): ((?:allowed|refused|failed).*)$/s) ?? [];
+    const [, who, address, what, outcome] = text.match(/^(.*?) at (.*?): (.*): ((?:allowed|rejected|failed).*)$/s) ?? [];
     return who === undefined ? {what: text} : {who, address, what, outcome};
 }
 
-export default function Audit({place}) {
-    const filter = toText(place.filter ?? '') ?? '';
+export default function Audit({route}) {
+    const filter = toText(route.filter ?? '') ?? '';
     const {value, error} = useLive(load, [], 5000);
     const lines = (value?.lines ?? []).filter(({text}) => text.includes(filter));
     const columns = [
         {name: t('Time'), kind: 'narrow', cell: ({unix_ms: millis}) => clockTime(new Date(millis))},
         {name: t('Member'), kind: 'number minor', cell: ({member}) => member},
-        {name: t('Who'), kind: 'narrow', cell: ({text}) => parse(text).who},
-        {name: t('From'), kind: 'narrow minor', cell: ({text}) => parse(text).address},
-        {name: t('What'), cell: ({text}) => html`<${Bytes} of=${ofText(parse(text).what)} max=${400} />`},
-        {name: t('Outcome'), cell: ({text}) => {
+        {name: t('User'), kind: 'narrow', cell: ({text}) => parse(text).who},
+        {name: t('Source'), kind: 'narrow minor', cell: ({text}) => parse(text).address},
+        {name: t('Action'), cell: ({text}) => html`<${Bytes} of=${ofText(parse(text).what)} max=${400} />`},
+        {name: t('Result'), cell: ({text}) => {
             const {outcome} = parse(text);
             return outcome === 'allowed' ? t('allowed') : html`<span class="bad">${outcome}</span>`;
         }},
@@ -54,13 +54,13 @@ export default function Audit({place}) {
         <${Title} title=${t('Audit')}>${value && many(value.lines.length, '{0} line', '{0} lines')}<//>
         <${Failure} error=${error} />
         ${value && !value.isOn && html`
-            <${Empty}>${t('The members keep no audit log. To have one, set logging.audit = "changes" in their configuration.')}<//>`}
+            <${Empty}>${t('Audit logging is disabled. To enable it, set logging.audit = "changes" on the members.')}<//>`}
         ${value?.isOn && html`
-            <div class="bar"><input type="search" aria-label=${t('Filter')} placeholder=${t('Part of a line')}
+            <div class="bar"><input type="search" aria-label=${t('Filter')} placeholder=${t('Filter lines')}
                 defaultValue=${filter}
-                onInput=${event => refine('audit', {filter: ofText(event.target.value)})} /></div>
+                onInput=${event => replaceRoute('audit', {filter: ofText(event.target.value)})} /></div>
             ${lines.length
                 ? html`<${Table} caption=${t('Audit')} columns=${columns} rows=${lines.slice(0, LINES_SHOWN)}
                     id=${({id}) => id} />`
-                : html`<${Empty}>${t('No line is like this.')}<//>`}`}`;
+                : html`<${Empty}>${t('No matching lines.')}<//>`}`}`;
 }

@@ -1,9 +1,9 @@
 /**
- * Keys and values are any bytes. In this page they are strings with one character for each byte, as
- * `atob` returns them: they can be compared, cut and searched like text, and no byte is lost.
+ * Keys and values are arbitrary bytes. The console holds them as binary strings, as `atob` returns them, so
+ * they can be compared, sliced and searched without loss.
  */
 import {html} from './preact.js';
-import {t} from './words.js';
+import {t} from './i18n.js';
 
 /** The bytes of a text in UTF-8. */
 export function ofText(text) {
@@ -31,19 +31,16 @@ export function toText(bytes) {
     }
 }
 
-/**
- * For people, on one line: what cannot be seen, or changes the direction of what follows, is
- * written as an escape.
- */
+/** Formats bytes on one line, escaping invisible and bidirectional control characters. */
 export function shown(bytes) {
     const text = toText(bytes);
     if (text === null) {
         return bytes.replace(/[^ -~]/g, byte => '\\x' + hex(byte));
     }
-    return text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, unseen);
+    return text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, escapeInvisible);
 }
 
-function unseen(character) {
+function escapeInvisible(character) {
     const usual = {'\n': '\\n', '\r': '\\r', '\t': '\\t'}[character];
     return usual ?? `\\u{${character.codePointAt(0).toString(16)}}`;
 }
@@ -56,28 +53,28 @@ export function Bytes({of, from = 0, max = 200}) {
     return html`<bdi class=${isText ? 'bytes' : 'bytes binary'}>${text || t('(empty)')}${rest}</bdi>`;
 }
 
-/** Two digits for each byte. */
+/** Encodes bytes as hex. */
 export function hex(bytes) {
     return Array.from(bytes, byte => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
 }
 
-/** The bytes of pairs of digits; null if the text is something else. */
+/** Decodes hex; null if the text is not valid hex. */
 export function ofHex(text) {
     const digits = text.replace(/\s/g, '');
     if (!/^([0-9a-f]{2})*$/i.test(digits)) {
         return null;
     }
-    return digits.replace(/../g, pair => String.fromCharCode(parseInt(pair, 16)));
+    return digits.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16)));
 }
 
-/** The fields of a request for all keys that begin with these bytes. */
+/** The `key` and `range_end` for a prefix. */
 export function startingWith(prefix) {
     return prefix
         ? {key: btoa(prefix), range_end: btoa(after(prefix))}
         : {key: btoa('\0'), range_end: btoa('\0')};
 }
 
-/** The first key behind all that begin with `prefix`. A single zero stands for "no end". */
+/** The range end for `prefix`. A single zero byte means unbounded. */
 export function after(prefix) {
     for (let at = prefix.length - 1; at >= 0; at--) {
         const byte = prefix.charCodeAt(at);

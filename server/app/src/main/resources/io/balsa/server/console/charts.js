@@ -1,20 +1,20 @@
 /** Charts of the last hour, with a line for each member. */
 import {html, useEffect, useRef} from './preact.js';
-import {Empty, Failure, Title, useLive} from './parts.js';
+import {Empty, Failure, Title, useLive} from './components.js';
 import {SERIES, loadMeasurements} from './measurements.js';
-import {language, t} from './words.js';
+import {language, t} from './i18n.js';
 
 const HEIGHT = 170;
 
-/** A member that has just started has few measurements. They are not drawn wider than that. */
+/** The minimum time span, so that the few samples of a new member are not stretched across the chart. */
 const SECONDS_MIN = 600;
 
-/** The address of a file beside this one. */
+/** The URL of a sibling file. */
 function near(name) {
     return new URL(name, import.meta.url).href;
 }
 
-/** Loads uPlot when the first chart is drawn. It is no module, and defines `uPlot` for all. */
+/** Loads uPlot for the first chart. It is not a module, and defines the global `uPlot`. */
 let library;
 
 function loadLibrary() {
@@ -23,14 +23,14 @@ function loadLibrary() {
         const script = Object.assign(document.createElement('script'), {
             src: near('uplot.js'),
             onload: () => resolve(window.uPlot),
-            onerror: () => reject(new Error(t('A part of this page could not be loaded.'))),
+            onerror: () => reject(new Error(t('Part of this page failed to load.'))),
         });
         document.head.append(style, script);
     });
     return library;
 }
 
-/** A colour of the style sheet, as it is in the present theme. */
+/** Resolves a stylesheet color in the current theme. */
 function colour(name) {
     const probe = document.createElement('i');
     probe.className = name;
@@ -69,25 +69,25 @@ function options({text}, members, width) {
 
 function Chart({name, measurements}) {
     const {times, members} = measurements;
-    const place = useRef();
+    const container = useRef();
     const chart = useRef(null);
     const ids = members.map(({id}) => id).join();
     const data = [times, ...members.map(({series}) => series[name] ?? [])];
     const latest = useRef(data);
     latest.current = data;
     useEffect(() => {
-        let isOver = false;
+        let isDisposed = false;
         const resize = new ResizeObserver(([{contentRect}]) =>
             chart.current?.setSize({width: contentRect.width, height: HEIGHT}));
         loadLibrary().then(Plot => {
-            if (!isOver) {
-                const looks = options(SERIES[name], members, place.current.clientWidth);
-                chart.current = new Plot(looks, latest.current, place.current);
-                resize.observe(place.current);
+            if (!isDisposed) {
+                const plotOptions = options(SERIES[name], members, container.current.clientWidth);
+                chart.current = new Plot(plotOptions, latest.current, container.current);
+                resize.observe(container.current);
             }
         });
         return () => {
-            isOver = true;
+            isDisposed = true;
             resize.disconnect();
             chart.current?.destroy();
             chart.current = null;
@@ -97,14 +97,14 @@ function Chart({name, measurements}) {
     return html`
         <section class="chart">
             <h2>${t(SERIES[name].title)}</h2>
-            <div ref=${place}></div>
+            <div ref=${container}></div>
         </section>`;
 }
 
 export default function Charts() {
     const {value: measurements, error} = useLive(loadMeasurements, [], 5000);
     return html`
-        <${Title} title=${t('Charts')}>${t('The last hour, as each member remembers it.')}<//>
+        <${Title} title=${t('Charts')}>${t('The last hour, as recorded by each member.')}<//>
         <${Failure} error=${error} />
         ${measurements && (measurements.times.length
             ? html`
@@ -112,5 +112,5 @@ export default function Charts() {
                     ${Object.keys(SERIES).map(name => html`
                         <${Chart} key=${name} name=${name} measurements=${measurements} />`)}
                 </div>`
-            : html`<${Empty}>${t('The members have just started. The first lines appear within seconds.')}<//>`)}`;
+            : html`<${Empty}>${t('The members have just started. Data will appear in a few seconds.')}<//>`)}`;
 }

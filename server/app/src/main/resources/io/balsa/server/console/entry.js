@@ -1,17 +1,17 @@
-/** One key with its value: shows it, and edits it without overwriting what somebody else wrote. */
+/** Shows one key-value, and edits it without overwriting concurrent writes. */
 import {html, useRef, useState} from './preact.js';
 import {Change, Commands, Copy, download, quoted} from './actions.js';
 import {change, connection, read} from './api.js';
 import {Bytes, hex, ofHex, ofText, toArray, toText} from './bytes.js';
-import {Difference} from './difference.js';
-import {Empty, Failure, Field, useLive} from './parts.js';
-import {link, refine} from './place.js';
-import {size, t} from './words.js';
+import {Diff} from './diff.js';
+import {Empty, Failure, Field, useLive} from './components.js';
+import {link, replaceRoute} from './router.js';
+import {size, t} from './i18n.js';
 
-/** Longer values are shown in part, until somebody asks for all. */
+/** Longer values are truncated until the user expands them. */
 const SHOWN_BYTES = 64 << 10;
 
-/** The pair of a key, or null. */
+/** Reads a key-value; null if the key does not exist. */
 async function load(key, revision, signal) {
     const {kvs} = await read('kv/range', {key: btoa(key), revision: revision || '0'}, signal);
     return kvs ? {...kvs[0], value: atob(kvs[0].value ?? '')} : null;
@@ -26,7 +26,7 @@ function asJson(text) {
     }
 }
 
-/** 16 bytes a line: where they are, in digits, and as characters. */
+/** A hex dump with 16 bytes per line: offset, hex and characters. */
 function dump(bytes) {
     return (bytes.match(/[^]{1,16}/g) ?? [])
         .map((line, at) => {
@@ -36,22 +36,22 @@ function dump(bytes) {
         .join('\n');
 }
 
-/** A value in the form that the reader chooses. At first that is the one that says most. */
-function Value({bytes, place}) {
+/** A value in the selected format. The default is the most structured one that fits. */
+function Value({bytes, route}) {
     const [isWhole, showAll] = useState(false);
     const text = toText(bytes);
     const json = text === null ? null : asJson(text);
     const forms = {json, text, hex: ''};
     const titles = {json: 'JSON', text: t('Text'), hex: 'Hex'};
     const names = Object.keys(forms).filter(name => forms[name] !== null);
-    const form = names.includes(place.as) ? place.as : names[0];
+    const form = names.includes(route.as) ? route.as : names[0];
     const part = isWhole ? bytes : bytes.slice(0, SHOWN_BYTES);
     const shown = form === 'hex' ? dump(part) : forms[form].slice(0, isWhole ? undefined : SHOWN_BYTES);
     return html`
-        <div class="bar" role="group" aria-label=${t('Form of the value')}>
+        <div class="bar" role="group" aria-label=${t('Value format')}>
             ${names.map(name => html`
                 <button class="quiet" aria-pressed=${name === form}
-                    onClick=${() => refine('keys', {...place, as: name})}>${titles[name]}</button>`)}
+                    onClick=${() => replaceRoute('keys', {...route, as: name})}>${titles[name]}</button>`)}
             <span class="space"></span>
             <small>${size(bytes.length)}</small>
             <${Copy} text=${form === 'hex' ? hex(bytes) : forms[form]} />
@@ -59,57 +59,57 @@ function Value({bytes, place}) {
         </div>
         <pre tabindex="0">${shown || t('(empty)')}</pre>
         ${!isWhole && bytes.length > SHOWN_BYTES && html`
-            <p><small>${t('The first {0}.', size(SHOWN_BYTES))}</small> ${' '}
+            <p><small>${t('Showing the first {0}.', size(SHOWN_BYTES))}</small> ${' '}
                 <button class="quiet" onClick=${() => showAll(true)}>${t('Show all')}</button></p>`}`;
 }
 
 /**
- * The request to write a value, if the key still has the revision that the reader has seen; 0 if
- * there was no key. Otherwise it answers with what is there now.
+ * A transaction that puts the value if the key's mod revision is unchanged (0 if it did not exist), and
+ * otherwise returns the current key-value.
  */
-function writing(key, value, pair) {
-    const seen = pair?.mod_revision ?? '0';
+function conditionalPut(key, value, kv) {
+    const seen = kv?.mod_revision ?? '0';
     const condition = seen === '0' ? '--if-absent' : `--if-revision ${seen}`;
-    const lease = pair?.lease ? ` --lease ${BigInt(pair.lease).toString(16)}` : '';
+    const lease = kv?.lease ? ` --lease ${BigInt(kv.lease).toString(16)}` : '';
     return {
         call: 'kv/txn',
         body: {
             compare: [{key: btoa(key), target: 'MOD', mod_revision: seen}],
-            success: [{request_put: {key: btoa(key), value: btoa(value), lease: pair?.lease ?? '0'}}],
+            success: [{request_put: {key: btoa(key), value: btoa(value), lease: kv?.lease ?? '0'}}],
             failure: [{request_range: {key: btoa(key)}}],
         },
         balsa: `cas ${condition}${lease} ${quoted(key)} ${quoted(value)}`,
     };
 }
 
-/** What is there after all, when the condition of `writing` was not met. */
-function theirs(answer) {
-    const found = answer.responses?.[0]?.response_range?.kvs?.[0];
+/** The current key-value, after a `conditionalPut` has failed. */
+function conflictingValue(response) {
+    const found = response.responses?.[0]?.response_range?.kvs?.[0];
     return found ? {...found, value: atob(found.value ?? '')} : null;
 }
 
-/** A browser turns some characters of a text into others, so such values are edited as digits. */
+/** Browsers alter some characters in a text area, so such values are edited as hex. */
 function isEditableText(bytes) {
     return toText(bytes) !== null && !/[\0\r]/.test(bytes);
 }
 
-/** Edits the value of `pair`. What somebody else writes meanwhile is shown, and not lost. */
-function Editor({of, pair, onSaved, onCancel, onCollect}) {
-    const isText = isEditableText(pair.value);
-    const [typed, type] = useState(isText ? toText(pair.value) : hex(pair.value).replace(/../g, '$& ').trim());
-    const [base, setBase] = useState(pair);
+/** Edits the value of `kv`. A concurrent write is shown as a conflict, not overwritten. */
+function Editor({of, kv, onSaved, onCancel, onCollect}) {
+    const isText = isEditableText(kv.value);
+    const [typed, type] = useState(isText ? toText(kv.value) : hex(kv.value).replace(/../g, '$& ').trim());
+    const [base, setBase] = useState(kv);
     const [state, set] = useState({});
     const value = isText ? ofText(typed) : ofHex(typed);
-    const request = value === null ? null : writing(of, value, base);
+    const request = value === null ? null : conditionalPut(of, value, base);
     const save = async event => {
         event.preventDefault();
         set({isBusy: true});
         try {
-            const answer = await change(request.call, request.body);
-            if (answer.succeeded) {
+            const response = await change(request.call, request.body);
+            if (response.succeeded) {
                 onSaved();
             } else {
-                set({conflict: {now: theirs(answer)}});
+                set({conflict: {now: conflictingValue(response)}});
             }
         } catch (error) {
             set({error});
@@ -119,87 +119,87 @@ function Editor({of, pair, onSaved, onCancel, onCollect}) {
         const {now} = state.conflict;
         return html`
             <p class="notice" role="alert">
-                ${now ? t('Somebody else has changed this key. Removed lines are theirs, added ones are yours:')
-                    : t('Somebody else has deleted this key.')}
+                ${now ? t('Another client modified this key. Removed lines are theirs, added lines are yours:')
+                    : t('Another client deleted this key.')}
             </p>
-            ${now && html`<${Difference} before=${now.value} now=${value} />`}
+            ${now && html`<${Diff} before=${now.value} now=${value} />`}
             <div class="buttons">
-                <button onClick=${() => { setBase(now ?? {}); set({}); }}>${t('Go on editing mine')}</button>
+                <button onClick=${() => { setBase(now ?? {}); set({}); }}>${t('Keep editing mine')}</button>
                 <button onClick=${onSaved}>${t('Keep theirs')}</button>
             </div>`;
     }
     return html`
         <form onSubmit=${save}>
-            <${Field} label=${isText ? t('Value') : t('Value in hexadecimal digits')}>
+            <${Field} label=${isText ? t('Value') : t('Value (hex)')}>
                 <textarea autofocus spellcheck="false" value=${typed}
                     onInput=${event => type(event.target.value)}></textarea>
             <//>
-            <${Failure} error=${value === null ? new Error(t('Two digits from 0 to f for each byte.')) : state.error} />
+            <${Failure} error=${value === null ? new Error(t('Enter two hex digits per byte.')) : state.error} />
             <div class="buttons">
                 <button class="main" disabled=${state.isBusy || value === null}>${t('Save')}</button>
                 <button type="button" disabled=${value === null} onClick=${() => {
-                    onCollect({key: of, pair: base, value});
+                    onCollect({key: of, kv: base, value});
                     onCancel();
-                }}>${t('Save later, with others')}</button>
+                }}>${t('Add to transaction')}</button>
                 <button type="button" onClick=${onCancel}>${t('Cancel')}</button>
             </div>
             ${request && html`<${Commands} ...${request} />`}
         </form>`;
 }
 
-/** A key with everything that is known of it. */
-export function Entry({of, place, onChange, onCollect}) {
+/** A key with its metadata and value. */
+export function Entry({of, route, onChange, onCollect}) {
     const [edited, edit] = useState(null);
     const [isDeleting, setDeleting] = useState(false);
     const last = useRef(null);
-    const {value: pair, error, again} = useLive(async signal => {
-        const {kvs} = await read('kv/range', {key: btoa(of), keys_only: true, revision: place.at || '0'}, signal);
+    const {value: kv, error, reload} = useLive(async signal => {
+        const {kvs} = await read('kv/range', {key: btoa(of), keys_only: true, revision: route.at || '0'}, signal);
         if (!last.current || last.current.mod_revision !== kvs?.[0].mod_revision) {
-            last.current = await load(of, place.at, signal);
+            last.current = await load(of, route.at, signal);
         }
         return last.current;
-    }, [of], place.at ? 0 : 2000);
+    }, [of], route.at ? 0 : 2000);
     const done = () => {
         edit(null);
-        again();
+        reload();
         onChange();
     };
     if (edited) {
-        // It stays, whatever happens to the key meanwhile.
+        // The editor stays open even if the key changes or is deleted.
         return html`
             <section class="entry" aria-label=${t('Key')}>
                 <h2><${Bytes} of=${of} max=${1000} /></h2>
-                <${Editor} of=${of} pair=${edited} onSaved=${done} onCancel=${() => edit(null)} onCollect=${onCollect} />
+                <${Editor} of=${of} kv=${edited} onSaved=${done} onCancel=${() => edit(null)} onCollect=${onCollect} />
             </section>`;
     }
     return html`
         <section class="entry" aria-label=${t('Key')}>
             <h2><${Bytes} of=${of} max=${1000} /></h2>
             <${Failure} error=${error} />
-            ${pair === null && html`<${Empty}>${t('This key does not exist. Its history may show what it was.')}<//>`}
-            ${pair && html`<${About} pair=${pair} />`}
-            ${pair && html`<${Value} bytes=${pair.value} place=${place} />`}
-            ${pair !== undefined && html`
+            ${kv === null && html`<${Empty}>${t('This key does not exist. Its history may show earlier values.')}<//>`}
+            ${kv && html`<${About} kv=${kv} />`}
+            ${kv && html`<${Value} bytes=${kv.value} route=${route} />`}
+            ${kv !== undefined && html`
                 <div class="buttons">
-                    ${pair && connection.changes && !place.at && html`
-                        <button onClick=${() => edit(pair)}>${t('Edit')}</button>
+                    ${kv && connection.changes && !route.at && html`
+                        <button onClick=${() => edit(kv)}>${t('Edit')}</button>
                         <button onClick=${() => setDeleting(true)}>${t('Delete')}</button>`}
                     <a class="button" href=${link('history', {key: of})}>${t('History')}</a>
                     <a class="button" href=${link('watch', {in: of})}>${t('Watch')}</a>
                 </div>
                 <${Commands} balsa=${`get ${quoted(of)}`} call="kv/range" body=${{key: btoa(of)}} />`}
-            ${isDeleting && pair
-                && html`<${DeleteKey} of=${of} pair=${pair} onClose=${() => setDeleting(false)} onDone=${done} />`}
+            ${isDeleting && kv
+                && html`<${DeleteKey} of=${of} kv=${kv} onClose=${() => setDeleting(false)} onDone=${done} />`}
         </section>`;
 }
 
-function About({pair}) {
+function About({kv}) {
     const facts = {
-        [t('Version')]: pair.version,
-        [t('Created in revision')]: pair.create_revision,
-        [t('Changed in revision')]: pair.mod_revision,
-        [t('Lease')]: pair.lease && html`
-            <a href=${link('leases', {id: pair.lease})}>${BigInt(pair.lease).toString(16)}</a>`,
+        [t('Version')]: kv.version,
+        [t('Create revision')]: kv.create_revision,
+        [t('Mod revision')]: kv.mod_revision,
+        [t('Lease')]: kv.lease && html`
+            <a href=${link('leases', {id: kv.lease})}>${BigInt(kv.lease).toString(16)}</a>`,
     };
     return html`
         <dl class="facts">
@@ -208,44 +208,44 @@ function About({pair}) {
         </dl>`;
 }
 
-function DeleteKey({of, pair, onClose, onDone}) {
+function DeleteKey({of, kv, onClose, onDone}) {
     const request = {
         call: 'kv/txn',
         body: {
-            compare: [{key: btoa(of), target: 'MOD', mod_revision: pair.mod_revision}],
+            compare: [{key: btoa(of), target: 'MOD', mod_revision: kv.mod_revision}],
             success: [{request_delete_range: {key: btoa(of)}}],
         },
-        balsa: `cas --if-revision ${pair.mod_revision} --delete ${quoted(of)}`,
+        balsa: `cas --if-revision ${kv.mod_revision} --delete ${quoted(of)}`,
     };
-    const carryOut = async () => {
+    const execute = async () => {
         const {succeeded} = await change(request.call, request.body);
         if (!succeeded) {
-            throw new Error(t('Somebody has changed this key meanwhile. Look at it again first.'));
+            throw new Error(t('This key was modified concurrently. Review it and try again.'));
         }
     };
     return html`
         <${Change} title=${t('Delete this key?')} verb=${t('Delete')} isDangerous
-            request=${request} carryOut=${carryOut} onClose=${onClose} onDone=${onDone}>
+            request=${request} execute=${execute} onClose=${onClose} onDone=${onDone}>
             <p><${Bytes} of=${of} max=${1000} /></p>
         <//>`;
 }
 
 /** Creates a key, and never overwrites one. */
-export function NewKey({folder, onClose, onDone}) {
-    const [name, setName] = useState(toText(folder) ?? '');
+export function NewKey({prefix, onClose, onDone}) {
+    const [name, setName] = useState(toText(prefix) ?? '');
     const [value, setValue] = useState('');
     const key = ofText(name);
-    const request = writing(key, ofText(value), null);
-    const carryOut = async () => {
+    const request = conditionalPut(key, ofText(value), null);
+    const execute = async () => {
         const {succeeded} = await change(request.call, request.body);
         if (!succeeded) {
-            throw new Error(t('This key exists already. Open it to edit it.'));
+            throw new Error(t('This key already exists. Open it to edit it.'));
         }
         return key;
     };
     return html`
         <${Change} title=${t('New key')} verb=${t('Create')} isReady=${Boolean(key)}
-            request=${request} carryOut=${carryOut} onClose=${onClose} onDone=${onDone}>
+            request=${request} execute=${execute} onClose=${onClose} onDone=${onDone}>
             <${Field} label=${t('Key')}>
                 <input autofocus spellcheck="false" value=${name} onInput=${event => setName(event.target.value)} />
             <//>

@@ -1,8 +1,8 @@
-/** Changes of keys, as they happen and as they happened. */
-import {Problem, read, stream} from './api.js';
-import {t} from './words.js';
+/** Key events, live and historical. */
+import {ApiError, read, stream} from './api.js';
+import {t} from './i18n.js';
 
-/** A change for people: of which key, in which revision, and its value; null if it was deleted. */
+/** Decodes a watch event. The value is null for a deletion. */
 function changeOf({type, kv}) {
     return {
         key: atob(kv.key),
@@ -13,12 +13,12 @@ function changeOf({type, kv}) {
     };
 }
 
-/** Yields lists of changes of `keys` from a revision on, until `signal`. */
+/** Yields batches of changes to `keys` from a revision on, until `signal` aborts. */
 export async function* watch(keys, revision, signal) {
     const body = {create_request: {...keys, start_revision: revision}};
     for await (const {events, canceled, cancel_reason: reason} of stream('watch', body, signal)) {
         if (canceled) {
-            throw new Problem(reason ?? t('The member has ended the watch.'));
+            throw new ApiError(reason ?? t('The server canceled the watch.'));
         }
         if (events) {
             yield events.map(changeOf);
@@ -27,13 +27,13 @@ export async function* watch(keys, revision, signal) {
 }
 
 /**
- * The last `max` changes of `keys` since a revision, the newest first. `from` is where they begin,
- * which is later than asked for if the history was compacted.
+ * The last `max` changes to `keys` since a revision, newest first. `from` is the first revision covered,
+ * which is later than requested if the history was compacted.
  */
 export async function changesSince(keys, revision, max, signal) {
     const end = new AbortController();
     const until = AbortSignal.any([end.signal, signal]);
-    // The second message is answered when all changes until now were sent.
+    // The progress notification arrives once all earlier events have been sent.
     const body = [{create_request: {...keys, start_revision: String(revision)}}, {progress_request: {}}];
     let changes = [];
     try {
@@ -43,7 +43,7 @@ export async function changesSince(keys, revision, max, signal) {
                 return changesSince(keys, compacted, max, signal);
             }
             if (canceled) {
-                throw new Problem(message.cancel_reason ?? t('The member has ended the watch.'));
+                throw new ApiError(message.cancel_reason ?? t('The server canceled the watch.'));
             }
             if (events) {
                 changes = [...changes, ...events.map(changeOf)].slice(-max);
@@ -57,7 +57,7 @@ export async function changesSince(keys, revision, max, signal) {
     return {changes: changes.reverse(), from: revision};
 }
 
-/** The revision of the store now. */
+/** The current store revision. */
 export async function currentRevision(signal) {
     const {header} = await read('kv/range', {key: btoa('\0'), count_only: true}, signal);
     return Number(header.revision ?? 1);

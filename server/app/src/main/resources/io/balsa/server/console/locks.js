@@ -1,17 +1,17 @@
-/** Who holds which lock or leads which election, since when, and who waits. */
+/** Locks and elections, with their holders and waiters. */
 import {html, useState} from './preact.js';
 import {Change, quoted} from './actions.js';
 import {connection} from './api.js';
 import {Bytes} from './bytes.js';
 import {currentRevision} from './events.js';
 import {leaseName} from './leases.js';
-import {Empty, Failure, Title, useLive} from './parts.js';
-import {link} from './place.js';
+import {Empty, Failure, Title, useLive} from './components.js';
+import {link} from './router.js';
 import {heldSince, loadQueues} from './queues.js';
 import {Time, timesOf} from './times.js';
-import {many, t} from './words.js';
+import {many, t} from './i18n.js';
 
-/** The queues; each holder has the time `since` when it is one. */
+/** Loads the queues. Each holder gets `since`, the time of its acquisition. */
 async function load(signal) {
     const queues = await loadQueues(signal);
     const now = await currentRevision(signal);
@@ -45,17 +45,17 @@ function Queue({queue, onRelease}) {
                     <div><dt>${t('Since')}</dt><dd><${Time} of=${holder.since} /></dd></div>
                     <div><dt>${t('Fencing token')}</dt><dd>${holder.create_revision}</dd></div>
                     ${connection.changes && html`
-                        <div><button onClick=${() => onRelease({queue, holder})}>${t('Release by force')}</button></div>`}
+                        <div><button onClick=${() => onRelease({queue, holder})}>${t('Force release')}</button></div>`}
                 </dl>`)}
             ${waiting.length > 0 && html`
-                <h3>${many(total - holders.length, '{0} client waits', '{0} clients wait')}</h3>
+                <h3>${many(total - holders.length, '{0} client waiting', '{0} clients waiting')}</h3>
                 <ol>${waiting.map(client => html`<li key=${client.key}><${Client} client=${client} /></li>`)}</ol>`}
         </section>`;
 }
 
 function Release({queue, holder, onClose, onDone}) {
     return html`
-        <${Change} title=${t('Take the lock from its holder?')} verb=${t('Release by force')} isDangerous
+        <${Change} title=${t('Force the release of this lock?')} verb=${t('Force release')} isDangerous
             request=${{
                 call: 'kv/deleterange',
                 body: {key: btoa(holder.key)},
@@ -63,20 +63,20 @@ function Release({queue, holder, onClose, onDone}) {
             }}
             onClose=${onClose} onDone=${onDone}>
             <p>${queue.waiting.length
-                ? t('The next client in the queue gets it at once.')
-                : t('The next client that asks gets it.')} ${' '}
-                ${t('The present holder is not told. If it still works, two clients do so at the same time, and only the fencing token protects what they write to.')}</p>
+                ? t('The next waiter acquires it immediately.')
+                : t('The next client to request it acquires it.')} ${' '}
+                ${t('The current holder is not notified. If it is still running, two clients act as the holder, and only the fencing token protects the resource.')}</p>
         <//>`;
 }
 
 export default function Locks() {
     const [released, release] = useState(null);
-    const {value: queues, error, again} = useLive(load, [], 3000);
+    const {value: queues, error, reload} = useLive(load, [], 3000);
     return html`
         <${Title} title=${t('Locks and elections')} />
         <${Failure} error=${error} />
         ${queues?.map(queue => html`<${Queue} key=${queue.name} queue=${queue} onRelease=${release} />`)}
         ${queues && !queues.length && html`
-            <${Empty}>${t('Nobody holds a lock or stands for election. Try: balsa lock backup -- sleep 60')}<//>`}
-        ${released && html`<${Release} ...${released} onClose=${() => release(null)} onDone=${again} />`}`;
+            <${Empty}>${t('No locks or elections. Try: balsa lock backup -- sleep 60')}<//>`}
+        ${released && html`<${Release} ...${released} onClose=${() => release(null)} onDone=${reload} />`}`;
 }

@@ -1,11 +1,11 @@
-/** The frame around the views: navigation, login, and what the page knows about its connection. */
+/** The application shell: navigation, login and connection status. */
 import {html, render, useEffect, useLayoutEffect, useState} from './preact.js';
 import {begin, dismissNotice, logIn, logOut, useAdminToken, useConnection} from './api.js';
-import {Dialog, Failure, Field, useLive, usePainted} from './parts.js';
-import {here, link, usePlace} from './place.js';
-import {LANGUAGES, language, speak, t} from './words.js';
+import {Dialog, Failure, Field, useLive, usePainted} from './components.js';
+import {currentRoute, link, useRoute} from './router.js';
+import {LANGUAGES, language, setLanguage, t} from './i18n.js';
 
-/** Each view is a module of the same name, loaded when somebody first goes there. */
+/** Each view is a lazily loaded module of the same name. */
 const VIEWS = [
     {heading: 'Cluster', views: {overview: 'Overview', charts: 'Charts', members: 'Members', storage: 'Storage'}},
     {heading: 'Data', views: {keys: 'Keys', history: 'History', watch: 'Watch'}},
@@ -16,7 +16,7 @@ const VIEWS = [
 const icon = new URL('icon.svg', import.meta.url).href;
 
 const THEME = 'balsa.theme';
-const THEMES = {auto: 'As the system', light: 'Light', dark: 'Dark'};
+const THEMES = {auto: 'System', light: 'Light', dark: 'Dark'};
 
 function Navigation({view}) {
     return html`
@@ -44,7 +44,7 @@ function Theme() {
         document.documentElement.dataset.theme = theme;
     }, [theme]);
     const options = Object.fromEntries(Object.entries(THEMES).map(([key, text]) => [key, t(text)]));
-    return html`<${Choice} label=${t('Colours')} value=${theme} options=${options} onChange=${set} />`;
+    return html`<${Choice} label=${t('Theme')} value=${theme} options=${options} onChange=${set} />`;
 }
 
 function Login() {
@@ -63,25 +63,25 @@ function Login() {
     return html`
         <${Dialog} title=${t('Log in')} onClose=${() => location.reload()}>
             <form onSubmit=${submit}>
-                <p>${t('This cluster asks who you are. You see and change what your roles permit.')}</p>
+                <p>${t('This cluster requires authentication. Your roles determine what you can read and write.')}</p>
                 ${!isToken && html`
                     <${Field} label=${t('User')}><input name="name" autocomplete="username" required autofocus /><//>`}
                 <${Field} label=${isToken ? t('Token') : t('Password')}
-                    hint=${isToken && t('The content of the file admin.token_file.')}>
+                    hint=${isToken && t('The contents of the file named by admin.token_file.')}>
                     <input name="secret" type="password" autocomplete="current-password" required />
                 <//>
                 <${Failure} error=${error} />
                 <div class="buttons">
                     <button class="main">${t('Log in')}</button>
                     <button type="button" onClick=${() => setKind(isToken ? 'user' : 'token')}>
-                        ${isToken ? t('With a password') : t('With the admin token')}
+                        ${isToken ? t('Use a password') : t('Use the admin token')}
                     </button>
                 </div>
             </form>
         <//>`;
 }
 
-/** The module of a view, or the error. A view with a function `begin` asks for its data at once. */
+/** Loads a view's module, or returns the error. A view that exports `begin` prefetches its data. */
 async function load(name) {
     const isKnown = VIEWS.some(({views}) => name in views);
     try {
@@ -100,9 +100,9 @@ function useView(name) {
         }
     }, [name]);
     useEffect(() => {
-        // On phones, the names of the views are wider than the page.
+        // On phones, the navigation bar is wider than the page.
         document.querySelector('.views [aria-current]')?.scrollIntoView({block: 'nearest', inline: 'center'});
-        // Readers of screens go on where the new view begins.
+        // Move the focus to the new view, for screen readers.
         if (document.activeElement?.closest('.views')) {
             document.querySelector('main h1')?.focus();
         }
@@ -111,8 +111,8 @@ function useView(name) {
 }
 
 /**
- * Has the first view been painted with its data? Other requests wait for that, and so does what is
- * slow to draw: the icon, and the names of languages, for which the browser looks for fonts.
+ * Whether the first view has been painted with its data. Other requests wait for this, as does anything slow
+ * to render: the icon, and the language names, which trigger a font lookup.
  */
 function useSettled() {
     const {value: hasData} = useLive(() => Promise.resolve(first.begun).then(() => true), []);
@@ -126,15 +126,15 @@ function useSettled() {
 }
 
 function Page() {
-    const place = usePlace();
-    const {address, notice, isLost, user, needsLogin} = useConnection();
-    const {name, View, error} = useView(place.view);
+    const route = useRoute();
+    const {address, notice, isDisconnected, user, needsLogin} = useConnection();
+    const {name, View, error} = useView(route.view);
     const isSettled = useSettled();
     return html`
         <a class="skip" href="#main" onClick=${event => {
             event.preventDefault();
             document.querySelector('main h1')?.focus();
-        }}>${t('To the content')}</a>
+        }}>${t('Skip to content')}</a>
         <header class="top">
             <a class="name" href=${link('overview')}>
                 <span class="icon">${isSettled && html`<img src=${icon} alt="" />`}</span>Balsa</a>
@@ -142,23 +142,23 @@ function Page() {
             <span class="space"></span>
             ${user && html`<span>${user}</span><button class="quiet" onClick=${logOut}>${t('Log out')}</button>`}
             ${isSettled && html`
-                <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${speak} />
+                <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${setLanguage} />
                 <${Theme} />`}
         </header>
-        <${Navigation} view=${place.view} />
+        <${Navigation} view=${route.view} />
         <main>
-            ${isLost && html`
-                <p class="notice" role="alert">${t('No member answers. This page tries again by itself.')}</p>`}
-            ${!isLost && notice && html`
+            ${isDisconnected && html`
+                <p class="notice" role="alert">${t('No member is reachable. Retrying automatically.')}</p>`}
+            ${!isDisconnected && notice && html`
                 <p class="notice" role="status">
-                    ${notice} <button class="quiet" onClick=${dismissNotice}>${t('Understood')}</button>
+                    ${notice} <button class="quiet" onClick=${dismissNotice}>${t('Dismiss')}</button>
                 </p>`}
             <${Failure} error=${error} />
-            ${View && name === place.view && html`<${View} key=${`${name} ${user}`} place=${place.values} />`}
+            ${View && name === route.view && html`<${View} key=${`${name} ${user}`} route=${route.values} />`}
         </main>
         ${needsLogin && html`<${Login} />`}`;
 }
 
-const first = await load(here().view);
+const first = await load(currentRoute().view);
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? 'auto';
 render(html`<${Page} />`, document.body);

@@ -1,7 +1,7 @@
-/** What the members measured within the last hour. */
+/** The members' metrics for the last hour. */
 import {html} from './preact.js';
-import {ask, connection, findMembers} from './api.js';
-import {count, size, t} from './words.js';
+import {fetchJson, connection, findMembers} from './api.js';
+import {count, size, t} from './i18n.js';
 
 function plain(value, unit) {
     const digits = value < 10 ? 2 : value < 100 ? 1 : 0;
@@ -9,18 +9,18 @@ function plain(value, unit) {
 }
 
 /**
- * The series by their names in `GET /metrics/recent`. `together` makes one number for the cluster of
- * those of its members.
+ * The series, by their names in `GET /metrics/recent`. `aggregate` combines the members' values into one for
+ * the cluster.
  */
 export const SERIES = {
-    writes_per_second: {title: 'Writes', text: value => plain(value, t('per second')), together: sum},
-    reads_per_second: {title: 'Reads', text: value => plain(value, t('per second')), together: sum},
-    write_p99_ms: {title: '99 % of writes within', text: value => plain(value, 'ms'), together: max},
-    disk_write_p99_ms: {title: '99 % of disk writes within', text: value => plain(value, 'ms'), together: max},
-    entries_behind: {title: 'Committed, not yet applied', text: value => t('{0} entries', count(value)), together: max},
-    watches: {title: 'Watches', text: count, together: sum},
-    heap_bytes: {title: 'Heap in use', text: size, together: sum},
-    term: {title: 'Term: it grows with each election', text: count, together: max},
+    writes_per_second: {title: 'Writes', text: value => plain(value, t('per second')), aggregate: sum},
+    reads_per_second: {title: 'Reads', text: value => plain(value, t('per second')), aggregate: sum},
+    write_p99_ms: {title: 'p99 write latency', text: value => plain(value, 'ms'), aggregate: max},
+    disk_write_p99_ms: {title: 'p99 fsync latency', text: value => plain(value, 'ms'), aggregate: max},
+    entries_behind: {title: 'Apply lag', text: value => t('{0} entries', count(value)), aggregate: max},
+    watches: {title: 'Watches', text: count, aggregate: sum},
+    heap_bytes: {title: 'Heap in use', text: size, aggregate: sum},
+    term: {title: 'Raft term', text: count, aggregate: max},
 };
 
 function sum(values) {
@@ -32,13 +32,13 @@ function max(values) {
 }
 
 /**
- * The recordings of all members that answer, cut to the same times: `times` in seconds since 1970,
- * and for each member its `id` and `series`.
+ * The series of all reachable members, aligned to the same `times` (Unix seconds). Each member has an `id`
+ * and `series`.
  */
 export async function loadMeasurements() {
     await findMembers();
     const found = await Promise.all([...connection.members].map(async ([id, address]) => {
-        const recording = await ask(address, 'metrics/recent').catch(() => null);
+        const recording = await fetchJson(address, 'metrics/recent').catch(() => null);
         return recording && {id, ...recording};
     }));
     const members = found.filter(Boolean);
@@ -55,21 +55,21 @@ export async function loadMeasurements() {
     };
 }
 
-/** One series for the whole cluster; null where no member has a number. */
-export function together({times, members}, name) {
+/** Aggregates a series over the cluster; null where no member has a value. */
+export function aggregate({times, members}, name) {
     return times.map((_, at) => {
         const values = members.map(({series}) => series[name]?.[at] ?? null).filter(value => value !== null);
-        return values.length ? SERIES[name].together(values) : null;
+        return values.length ? SERIES[name].aggregate(values) : null;
     });
 }
 
 const WIDTH = 160;
 const HEIGHT = 32;
 
-/** A small line without axes, with its last value as text. */
+/** A sparkline, with its latest value as text. */
 export function Sparkline({name, measurements}) {
     const {title, text} = SERIES[name];
-    const values = together(measurements, name);
+    const values = aggregate(measurements, name);
     const top = Math.max(...values, 1e-9);
     const x = at => (WIDTH * at / Math.max(1, values.length - 1)).toFixed(1);
     const y = value => (HEIGHT - 1 - (HEIGHT - 3) * value / top).toFixed(1);

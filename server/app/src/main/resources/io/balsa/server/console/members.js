@@ -1,11 +1,11 @@
-/** The members of the group: adding, promoting and removing them, handing over, and backups. */
+/** Membership: adding, promoting and removing members, leadership transfer, and backups. */
 import {html, useRef, useState} from './preact.js';
 import {Change, Commands, Copy, download, quoted} from './actions.js';
 import {change, connection, get, stream} from './api.js';
 import {ofText, toArray} from './bytes.js';
-import {Health, MemberTable, examine} from './overview.js';
-import {Dialog, Failure, Field, Title, useLive} from './parts.js';
-import {size, t} from './words.js';
+import {Health, MemberTable, loadMembers} from './overview.js';
+import {Dialog, Failure, Field, Title, useLive} from './components.js';
+import {size, t} from './i18n.js';
 
 function AddMember({onClose, onDone}) {
     const [address, setAddress] = useState('');
@@ -20,20 +20,20 @@ function AddMember({onClose, onDone}) {
     return html`
         <${Change} title=${t('Add a member')} verb=${t('Add')} isReady=${/:\d+$/.test(address)} request=${request}
             onClose=${onClose} onDone=${onDone}>
-            <${Field} label=${t('Its address for other members')} hint=${t('Host and port, as in 10.0.0.4:2380.')}>
+            <${Field} label=${t('Peer address')} hint=${t('Host and port, such as 10.0.0.4:2380.')}>
                 <input autofocus value=${address} onInput=${event => setAddress(event.target.value)} />
             <//>
             <label><input type="checkbox" checked=${isLearner} onChange=${() => setLearner(!isLearner)} />
-                ${' '}${t('It stays a learner: it gets the data, and has no vote.')}</label>
+                ${' '}${t('Keep it as a learner: it replicates data but does not vote.')}</label>
         <//>`;
 }
 
-/** Not with `URL`, which leaves out the usual ports. */
+/** Avoids `URL`, which drops default ports. */
 function peerAddress({peerURLs}) {
     return peerURLs[0].replace(/^\w+:\/\//, '');
 }
 
-/** The others refuse a member without the name and the id of their cluster. */
+/** The other members reject a member that lacks the cluster's name and id. */
 function startCommand({header, member, members}, name) {
     const address = quoted(peerAddress(member));
     const id = BigInt(header.cluster_id).toString(16);
@@ -46,15 +46,15 @@ function startCommand({header, member, members}, name) {
 }
 
 /** How to start the member that was added. */
-function Added({answer, onClose}) {
+function Added({response, onClose}) {
     const {value: settings, error} = useLive(signal => get('console/settings.json', signal), []);
-    const command = settings && startCommand(answer, settings.cluster);
+    const command = settings && startCommand(response, settings.cluster);
     return html`
-        <${Dialog} title=${t('Member {0} was added', answer.member.ID)} onClose=${onClose}>
-            <p>${t('Now start it on its machine:')}</p>
+        <${Dialog} title=${t('Member {0} was added', response.member.ID)} onClose=${onClose}>
+            <p>${t('Start it on its host:')}</p>
             <${Failure} error=${error} />
             ${command && html`<pre>${command}</pre>`}
-            <p>${t('Add its address for clients, and what the others have set for transport, secret and TLS.')}</p>
+            <p>${t('Also set its client address, and the same transport, secret and TLS settings as on the other members.')}</p>
             <div class="buttons">
                 ${command && html`<${Copy} text=${command} />`}
                 <button class="main" onClick=${onClose}>${t('Done')}</button>
@@ -62,7 +62,7 @@ function Added({answer, onClose}) {
         <//>`;
 }
 
-/** What can be done with a member: the text of the dialog and the request. */
+/** The actions available for a member, each with its dialog text and request. */
 function actions(member, members) {
     const {ID, isLearner, status} = member;
     const leader = members.find(each => each.status?.leader === each.ID);
@@ -70,15 +70,15 @@ function actions(member, members) {
     if (isLearner) {
         found.push({
             verb: t('Promote'),
-            title: t('Give member {0} a vote?', ID),
-            text: t('It then counts for majorities. It must be up to date.'),
+            title: t('Promote member {0} to voter?', ID),
+            text: t('It will count towards the quorum. It must have caught up with the leader.'),
             request: {call: 'cluster/member/promote', body: {ID}, balsa: `cluster promote ${ID}`},
         });
     } else if (leader && leader !== member && status) {
         found.push({
             verb: t('Make leader'),
-            title: t('Make member {0} the leader?', ID),
-            text: t('Writes wait for a moment. Nothing is lost.'),
+            title: t('Transfer leadership to member {0}?', ID),
+            text: t('Writes pause briefly. No data is lost.'),
             request: {call: 'maintenance/transfer-leadership', body: {targetID: ID}, balsa: `cluster transfer ${ID}`},
             address: leader.address,
         });
@@ -86,8 +86,8 @@ function actions(member, members) {
     found.push({
         verb: t('Remove'),
         isDangerous: true,
-        title: t('Remove member {0} for good?', ID),
-        text: t('Its id is never used again. Stop its process afterwards. To have as many members as before, add a new one.'),
+        title: t('Remove member {0} permanently?', ID),
+        text: t('Its id can never be reused. Stop its process afterwards. To restore the cluster size, add a new member.'),
         request: {call: 'cluster/member/remove', body: {ID}, balsa: `cluster remove ${ID}`},
     });
     return found;
@@ -116,7 +116,7 @@ function Backup() {
     };
     return html`
         <h2>${t('Backup')}</h2>
-        <p>${t('All keys with their leases, users and roles, as a file that balsa and etcd can restore.')}</p>
+        <p>${t('A snapshot of all keys, leases, users and roles. Both balsa and etcd can restore it.')}</p>
         <div class="buttons">
             ${state.bytes === undefined
                 ? html`<button onClick=${save}>${t('Download a backup')}</button>`
@@ -131,7 +131,7 @@ function Backup() {
 
 export default function Members() {
     const [dialog, open] = useState(null);
-    const {value: members, error, again} = useLive(examine, [], 3000);
+    const {value: members, error, reload} = useLive(loadMembers, [], 3000);
     const close = () => open(null);
     const more = connection.changes ? [{
         name: '',
@@ -149,14 +149,14 @@ export default function Members() {
             <${MemberTable} members=${members} more=${more} />`}
         <${Backup} />
         ${dialog === 'add' && html`
-            <${AddMember} onClose=${close} onDone=${answer => {
-                again();
-                open({answer});
+            <${AddMember} onClose=${close} onDone=${response => {
+                reload();
+                open({response});
             }} />`}
-        ${dialog?.answer && html`<${Added} answer=${dialog.answer} onClose=${close} />`}
+        ${dialog?.response && html`<${Added} response=${dialog.response} onClose=${close} />`}
         ${dialog?.request && html`
-            <${Change} ...${dialog} onClose=${close} onDone=${again}
-                carryOut=${() => change(dialog.request.call, dialog.request.body, dialog.address)}>
+            <${Change} ...${dialog} onClose=${close} onDone=${reload}
+                execute=${() => change(dialog.request.call, dialog.request.body, dialog.address)}>
                 <p>${dialog.text}</p>
             <//>`}`;
 }

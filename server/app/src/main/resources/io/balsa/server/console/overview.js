@@ -1,54 +1,54 @@
-/** How the cluster is, in one sentence, and its members. */
+/** A one-sentence health summary of the cluster, and its members. */
 import {html} from './preact.js';
-import {ask, connection, findMembers, forgetMembers} from './api.js';
-import {Failure, Table, Title, useLive, usePainted} from './parts.js';
-import {count, many, size, t} from './words.js';
+import {fetchJson, connection, findMembers, invalidateMembers} from './api.js';
+import {Failure, Table, Title, useLive, usePainted} from './components.js';
+import {count, many, size, t} from './i18n.js';
 
-/** A follower that lacks more entries than this is worth a word. */
+/** A follower that lags by more entries than this is reported. */
 const LAG_MAX = 10_000;
 
-/** What members have said, by address and path, for as long as it is good enough. */
+/** Cached responses, by address and path. */
 const known = new Map();
 
-/** What a member says at `path`, or null. Asks again after `millis`. */
-function lately(address, path, millis) {
-    const place = address + path;
-    if (!known.has(place)) {
-        known.set(place, ask(address, path).catch(() => null));
-        setTimeout(() => known.delete(place), millis);
+/** A member's response for `path`, or null. Cached for `millis`. */
+function fetchCached(address, path, millis) {
+    const url = address + path;
+    if (!known.has(url)) {
+        known.set(url, fetchJson(address, path).catch(() => null));
+        setTimeout(() => known.delete(url), millis);
     }
-    return known.get(place);
+    return known.get(url);
 }
 
-/** What a member says about itself; `status` and `health` are null if it does not answer. */
-async function examineOne(address) {
+/** A member's `status` and `health`; both are null if it is unreachable. */
+async function loadMember(address) {
     const [status, health] = await Promise.all([
-        ask(address, 'v3/maintenance/status', {}).catch(() => null),
-        lately(address, 'health?serializable=true', 15_000),
+        fetchJson(address, 'v3/maintenance/status', {}).catch(() => null),
+        fetchCached(address, 'health?serializable=true', 15_000),
     ]);
     return {status, health};
 }
 
-/** The members, each with what it says about itself. The nearest is asked before all are known. */
-export async function examine() {
+/** All members with their status. The current member is queried before the list arrives. */
+export async function loadMembers() {
     const nearest = connection.address;
-    const first = examineOne(nearest);
+    const first = loadMember(nearest);
     const members = await findMembers();
-    const examined = await Promise.all(members.map(async member => {
+    const loaded = await Promise.all(members.map(async member => {
         const address = connection.members.get(member.ID);
-        const said = address === nearest ? first : address && examineOne(address);
-        return {...member, address, ...(await said ?? {status: null, health: null})};
+        const data = address === nearest ? first : address && loadMember(address);
+        return {...member, address, ...(await data ?? {status: null, health: null})};
     }));
-    if (examined.some(({status}) => !status)) {
-        forgetMembers();
+    if (loaded.some(({status}) => !status)) {
+        invalidateMembers();
     }
-    return examined;
+    return loaded;
 }
 
-/** Nobody waits for the version. A member has none without a package, as in a build. */
+/** The version, loaded after the first paint. An unpackaged build has none. */
 function Version({of: {address, status}}) {
     const isDue = usePainted(Boolean(status));
-    const {value} = useLive(async () => isDue && lately(address, 'console/settings.json', 60_000), [isDue, status]);
+    const {value} = useLive(async () => isDue && fetchCached(address, 'console/settings.json', 60_000), [isDue, status]);
     return value?.version || '–';
 }
 
@@ -56,10 +56,10 @@ function isLeader({status, ID}) {
     return status?.leader === ID;
 }
 
-/** The part that a member plays. */
+/** The member's Raft role. */
 function role(member) {
     if (!member.status) {
-        return t('does not answer');
+        return t('unreachable');
     }
     if (member.isLearner) {
         return t('learner');
@@ -67,7 +67,7 @@ function role(member) {
     return isLeader(member) ? t('leader') : t('follower');
 }
 
-/** The last index that any member knows to be committed. */
+/** The highest commit index that any member reports. */
 function committed(members) {
     return Math.max(...members.map(({status}) => Number(status?.raftIndex ?? 0)));
 }
@@ -77,7 +77,7 @@ export function lag(member, members) {
     return member.status ? committed(members) - Number(member.status.raftAppliedIndex ?? 0) : null;
 }
 
-/** One sentence on the worst that is the case, and what to do about it. */
+/** Summarizes the most severe condition, with advice. */
 export function health(members) {
     const voters = members.filter(member => !member.isLearner);
     const needed = Math.floor(voters.length / 2) + 1;
@@ -89,96 +89,96 @@ export function health(members) {
     if (!hasLeader) {
         return {
             level: 'bad',
-            state: t('The group has no leader.'),
-            remedy: left < needed
-                ? t('{0} of {1} voters answer, and {2} are needed. Start member {3} again.',
+            state: t('The cluster has no leader.'),
+            advice: left < needed
+                ? t('{0} of {1} voters are reachable, and a quorum needs {2}. Restart member {3}.',
                     left, voters.length, needed, names)
-                : t('An election should end this within seconds. If it does not, look at the connections between the members.'),
+                : t('An election should resolve this within seconds. If not, check connectivity between the members.'),
         };
     }
     if (errors.some(error => error.includes('CORRUPT'))) {
         return {
             level: 'bad',
-            state: t('Members have different data.'),
-            remedy: t('Members that a majority contradicts have stopped. Replace each with a new one.'),
+            state: t('Data corruption: members are inconsistent.'),
+            advice: t('Members that diverged from the majority have stopped. Replace each with a new member.'),
         };
     }
     if (errors.some(error => error.includes('NOSPACE'))) {
         return {
             level: 'bad',
-            state: t('The store is full and refuses new values.'),
-            remedy: t('Delete keys, or raise limits.store_bytes_max on all members.'),
+            state: t('The storage quota is exhausted, and puts are rejected.'),
+            advice: t('Delete keys, or raise limits.store_bytes_max on all members.'),
         };
     }
     if (members.some(member => member.health?.disk)) {
         const full = members.filter(member => member.health?.disk).map(member => member.ID).join(', ');
         return {
             level: 'bad',
-            state: t('The disk of member {0} accepts no writes.', full),
-            remedy: t('Make room on it. Nothing is lost, and the member goes on by itself.'),
+            state: t('The disk of member {0} is not writable.', full),
+            advice: t('Free up disk space. No data is lost, and the member recovers automatically.'),
         };
     }
     if (down.length) {
         return {
             level: 'warning',
-            state: t('Member {0} does not answer. The group works.', names),
-            remedy: left > needed
-                ? many(left - needed, 'It can lose {0} more. Start the member again, or remove it.',
-                    'It can lose {0} more. Start the member again, or remove it.')
-                : t('If one more voter stops, nothing can be written. Start the member again, or remove it.'),
+            state: t('Member {0} is unreachable. The cluster is available.', names),
+            advice: left > needed
+                ? many(left - needed, 'It can tolerate one more failure. Start the member reload, or remove it.',
+                    'It can tolerate {0} more failures. Restart the member, or remove it.')
+                : t('One more voter failure would lose quorum. Restart the member, or remove it.'),
         };
     }
     const behind = members.filter(member => lag(member, members) > LAG_MAX);
     if (behind.length) {
         return {
             level: 'warning',
-            state: t('Member {0} is behind the others.', behind.map(member => member.ID).join(', ')),
-            remedy: t('It is catching up. If this lasts, look at its disk and its network.'),
+            state: t('Member {0} is lagging.', behind.map(member => member.ID).join(', ')),
+            advice: t('It is catching up. If this persists, check its disk and network.'),
         };
     }
     if (voters.length === 1) {
         return {
             level: 'good',
-            state: t('The cluster works, with one member.'),
-            remedy: t('No other machine has the data. Two more members survive the loss of any one.'),
+            state: t('The cluster is healthy, with one member.'),
+            advice: t('The data is not replicated. Add two more members to tolerate the failure of any one.'),
         };
     }
     return {
         level: 'good',
-        state: t('The cluster works. All {0} members answer.', members.length),
-        remedy: many(voters.length - needed, 'It goes on if any one of them stops.',
-            'It goes on if any {0} of them stop.'),
+        state: t('The cluster is healthy. All {0} members are reachable.', members.length),
+        advice: many(voters.length - needed, 'It tolerates the failure of any one member.',
+            'It tolerates the failure of any {0} members.'),
     };
 }
 
 export function Health({members}) {
-    if (connection.isOutside) {
+    if (connection.isRemoved) {
         return html`
             <section class="health bad" role="status">
-                <strong>${t('The member of this page belongs to no group.')}</strong> ${' '}
+                <strong>${t('The member serving this page is not part of a cluster.')}</strong> ${' '}
                 ${[...connection.members.values()].map(address => html`
-                    <a href="${address}console/">${t('Go on at {0}', new URL(address).host)}</a> `)}
+                    <a href="${address}console/">${t('Continue at {0}', new URL(address).host)}</a> `)}
             </section>`;
     }
-    const {level, state, remedy} = health(members);
+    const {level, state, advice} = health(members);
     return html`
         <section class="health ${level}" role="status" elementtiming="health">
-            <strong>${state}</strong> <span>${remedy}</span>
+            <strong>${state}</strong> <span>${advice}</span>
         </section>`;
 }
 
-/** What the members are. Other views add columns of their own. */
+/** The member table. Other views add their own columns. */
 export function MemberTable({members, more = []}) {
     const columns = [
         {name: t('Member'), kind: 'word', cell: ({ID, name, address}) => html`
             <strong>${ID}</strong> <small>${address ? new URL(address).host : name || t('not started yet')}</small>`},
         {name: t('Role'), kind: 'word', cell: member => html`
             <span class=${member.status ? isLeader(member) && 'leader' : 'bad'}>${role(member)}</span>`},
-        {name: t('Behind'), kind: 'number', cell: member => {
+        {name: t('Lag'), kind: 'number', cell: member => {
             const entries = lag(member, members);
             return entries === null ? '–' : many(entries, '{0} entry', '{0} entries');
         }},
-        {name: t('Store'), kind: 'number', cell: ({status}) => (status ? size(status.dbSize ?? 0) : '–')},
+        {name: t('DB size'), kind: 'number', cell: ({status}) => (status ? size(status.dbSize ?? 0) : '–')},
         {name: t('Disk'), kind: 'word', cell: ({status, health}) => diskOf(status, health)},
         {name: t('Term'), kind: 'number', cell: ({status}) => (status ? count(status.raftTerm) : '–')},
         {name: t('Version'), kind: 'word', cell: member => html`<${Version} of=${member} />`},
@@ -191,29 +191,29 @@ function diskOf(status, health) {
     if (!status || !health) {
         return '–';
     }
-    const states = {full: t('full'), stalled: t('does not answer')};
+    const states = {full: t('full'), stalled: t('stalled')};
     return health.disk || health.status !== 'healthy'
         ? html`<span class="bad">${states[health.disk] ?? health.error}</span>`
         : t('writable');
 }
 
-let coming = null;
+let prefetched = null;
 
-/** Asks for the members before the view is drawn. Ends when they have answered. */
+/** Prefetches the members before the view renders. Resolves when they have responded. */
 export function begin() {
-    coming = examine();
-    return coming.then(() => {}, () => {}); // The view shows the error.
+    prefetched = loadMembers();
+    return prefetched.then(() => {}, () => {}); // The view shows the error.
 }
 
-function examineNext() {
-    const examined = coming ?? examine();
-    coming = null;
-    return examined;
+function loadNext() {
+    const loaded = prefetched ?? loadMembers();
+    prefetched = null;
+    return loaded;
 }
 
 export default function Overview() {
-    const {value: members, error} = useLive(examineNext, [], 5000);
-    // Not needed for the first picture, so it does not take time from it.
+    const {value: members, error} = useLive(loadNext, [], 5000);
+    // Loaded lazily, so that it does not delay the first paint.
     const isPainted = usePainted(Boolean(members));
     const {value: activity} = useLive(async () => isPainted && import('./activity.js'), [isPainted]);
     return html`

@@ -1,15 +1,15 @@
-/** What roles permit. */
+/** Role permissions. */
 import {connection, read} from './api.js';
 
 /** The role that may do everything. */
 export const ROOT = 'root';
 
-/** The first kind is left out by the server, as all values that are zero. */
+/** The server omits `READ`, like all default values. */
 export function permission({permType = 'READ', key = '', range_end: end = ''}) {
     return {kind: permType, key: atob(key), end: atob(end)};
 }
 
-/** What the user who is logged in may do. */
+/** The permissions of the logged-in user. */
 export async function ownPermissions(signal) {
     const {roles = []} = await read('auth/user/get', {name: connection.user}, signal);
     const found = await Promise.all(roles.map(role => read('auth/role/get', {role}, signal)));
@@ -23,7 +23,7 @@ function covers({key, end}, wanted) {
     return wanted >= key && (end === '\0' || wanted < end);
 }
 
-/** The first permission by which `user` may do this; `root` needs none. */
+/** The first permission that grants the user this access; `root` needs none. */
 export function reason({users, roles}, name, kind, key) {
     const own = users.find(user => user.name === name)?.roles ?? [];
     if (own.includes(ROOT)) {

@@ -8,10 +8,10 @@ import {leaseName, loadLeases} from './leases.js';
 
 const CLIENTS_MAX = 100;
 
-/** Members refuse longer transactions. */
+/** Members reject larger transactions. */
 const QUEUES_PER_REQUEST = 100;
 
-/** The names of the queues in which somebody has a key with a lease. */
+/** The names of the queues that contain a leased key. */
 async function namesOfQueues(signal) {
     const {leases} = await loadLeases(signal);
     const names = new Set();
@@ -23,35 +23,35 @@ async function namesOfQueues(signal) {
     return [...names].sort();
 }
 
-/** The pairs of many ranges, of which each is a request for etcd's API, and how many there are. */
-export async function readTogether(ranges, signal) {
+/** Reads many ranges in batched transactions. Returns the key-values and count of each. */
+export async function readRanges(ranges, signal) {
     const found = [];
     while (found.length < ranges.length) {
         const part = ranges.slice(found.length, found.length + QUEUES_PER_REQUEST);
         const body = {success: part.map(range => ({request_range: range}))};
         const {responses} = await read('kv/txn', body, signal);
         found.push(...responses.map(({response_range: {kvs = [], count = 0}}) => ({
-            pairs: kvs.map(pair => ({...pair, key: atob(pair.key), value: atob(pair.value ?? '')})),
+            kvs: kvs.map(kv => ({...kv, key: atob(kv.key), value: atob(kv.value ?? '')})),
             count: Number(count),
         })));
     }
     return found;
 }
 
-/** All queues, with those who hold something and those who wait. */
+/** All queues, with their holders and waiters. */
 export async function loadQueues(signal) {
     const names = await namesOfQueues(signal);
-    const found = await readTogether(names.map(name => inOrder(`${name}/`, CLIENTS_MAX)), signal);
-    return found.map(({pairs, count}, at) => {
+    const found = await readRanges(names.map(name => inOrder(`${name}/`, CLIENTS_MAX)), signal);
+    return found.map(({kvs, count}, at) => {
         const name = names[at];
-        pairs.forEach(pair => (pair.access = pair.key.slice(name.length).match(/^\/(read|write)\//)?.[1]));
-        const first = pairs.findIndex((_, place) => !isHolder(pairs, place));
-        const holders = first < 0 ? pairs.length : first;
+        kvs.forEach(kv => (kv.access = kv.key.slice(name.length).match(/^\/(read|write)\//)?.[1]));
+        const first = kvs.findIndex((_, index) => !isHolder(kvs, index));
+        const holders = first < 0 ? kvs.length : first;
         return {
             name,
-            kind: kindOf(pairs[0]),
-            holders: pairs.slice(0, holders),
-            waiting: pairs.slice(holders),
+            kind: kindOf(kvs[0]),
+            holders: kvs.slice(0, holders),
+            waiting: kvs.slice(holders),
             total: count,
         };
     }).filter(({holders}) => holders.length);
@@ -61,7 +61,7 @@ function inOrder(prefix, limit) {
     return {...startingWith(prefix), sort_target: 'CREATE', sort_order: 'ASCEND', limit};
 }
 
-/** How many may be in a queue at a time. Semaphores write that into their keys. */
+/** The number of concurrent holders. Semaphores store it in their values. */
 function permits({value}) {
     return Number(value.match(/^permits=(\d+)$/)?.[1] ?? 1);
 }
@@ -76,21 +76,20 @@ function kindOf(first) {
     return first?.value ? 'election' : 'lock';
 }
 
-/** Readers wait for writers alone, others until few enough are ahead of them. */
-function isHolder(pairs, place) {
-    const ahead = pairs.slice(0, place);
-    return pairs[place].access === 'read'
+/** Readers wait only for writers; others wait until a permit is free. */
+function isHolder(kvs, index) {
+    const ahead = kvs.slice(0, index);
+    return kvs[index].access === 'read'
         ? ahead.every(({access}) => access === 'read')
-        : ahead.length < permits(pairs[place]);
+        : ahead.length < permits(kvs[index]);
 }
 
-/** The revision since which each holder is one, by its key and where that was created. */
+/** Caches each holder's acquisition revision, by its key and create revision. */
 const since = new Map();
 
 /**
- * The revision since which a client holds something: the one in which the last client ahead of it
- * left. That is searched by halves, in the history. `isKnown` is false if that was compacted; then it
- * was not later than this revision.
+ * The revision at which a holder acquired: the one in which the last client ahead of it left. Found by binary
+ * search over the history. If that part was compacted, `isKnown` is false and the revision is an upper bound.
  */
 export async function heldSince({name}, holder, now, signal) {
     const id = `${holder.create_revision} ${holder.key}`;
@@ -119,15 +118,15 @@ async function search(name, holder, now, signal) {
 async function stateAt(name, holder, revision, signal) {
     const prefix = holder.access === 'read' ? `${name}/write/` : `${name}/`;
     const range = {...inOrder(prefix, permits(holder)), keys_only: true, revision: String(revision)};
-    const found = await read('kv/range', range, signal).catch(problem => {
-        if (problem.status === 400) {
+    const found = await read('kv/range', range, signal).catch(error => {
+        if (error.status === 400) {
             return null; // It was compacted.
         }
-        throw problem;
+        throw error;
     });
     if (!found) {
         return 'compacted';
     }
-    const ahead = (found.kvs ?? []).filter(pair => Number(pair.create_revision) < Number(holder.create_revision));
+    const ahead = (found.kvs ?? []).filter(kv => Number(kv.create_revision) < Number(holder.create_revision));
     return ahead.length < permits(holder) ? 'held' : 'waiting';
 }

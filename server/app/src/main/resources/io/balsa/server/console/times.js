@@ -1,22 +1,22 @@
-/** When revisions were made. Revisions have no time, but members remember some. */
-import {ask, connection} from './api.js';
-import {clockTime, t} from './words.js';
+/** Approximate times of revisions. Revisions have no timestamp, but members keep samples in memory. */
+import {fetchJson, connection} from './api.js';
+import {clockTime, t} from './i18n.js';
 
 const DAY_MILLIS = 24 * 60 * 60_000;
 
-/** What is known already. It does not change any more, but members forget. */
+/** A cache. The times never change, and members eventually discard them. */
 const known = new Map();
 
 /**
- * Asks all members when these revisions were made, and returns a map of what they know together: for
- * each revision `after` and `until`, in milliseconds since 1970; `after` is 0 if nobody remembers.
+ * Queries all members for the times of these revisions. Returns the tightest bounds for each: `after` and
+ * `until`, in Unix milliseconds; `after` is 0 if unknown.
  */
 export async function timesOf(revisions) {
     const missing = [...new Set(revisions.map(String))].filter(revision => !known.has(revision));
     if (missing.length) {
-        const answers = await Promise.all([...new Set([connection.address, ...connection.members.values()])]
-            .map(address => ask(address, 'storage/times', {revisions: missing.map(Number)}).catch(() => null)));
-        const times = answers.filter(Boolean).map(answer => answer.times);
+        const responses = await Promise.all([...new Set([connection.address, ...connection.members.values()])]
+            .map(address => fetchJson(address, 'storage/times', {revisions: missing.map(Number)}).catch(() => null)));
+        const times = responses.filter(Boolean).map(response => response.times);
         if (!times.length) {
             return known;
         }
@@ -28,19 +28,19 @@ export async function timesOf(revisions) {
     return known;
 }
 
-function moment(millis) {
+function formatTime(millis) {
     const date = new Date(millis);
     return Date.now() - millis < DAY_MILLIS ? clockTime(date) : `${date.toLocaleDateString()} ${clockTime(date)}`;
 }
 
-/** Such a time for people. */
+/** Formats such a time range. */
 export function Time({of}) {
     if (!of) {
         return t('unknown');
     }
     const {after, until} = of;
     if (!after) {
-        return t('before {0}', moment(until));
+        return t('before {0}', formatTime(until));
     }
-    return until - after < 60_000 ? moment(until) : t('between {0} and {1}', moment(after), moment(until));
+    return until - after < 60_000 ? formatTime(until) : t('between {0} and {1}', formatTime(after), formatTime(until));
 }

@@ -1,75 +1,75 @@
-/** Several changes that are made together or not at all. */
+/** Collects several changes into one atomic transaction. */
 import {html, useState} from './preact.js';
 import {Change, quoted} from './actions.js';
 import {change} from './api.js';
 import {Bytes} from './bytes.js';
-import {Difference} from './difference.js';
-import {many, t} from './words.js';
+import {Diff} from './diff.js';
+import {many, t} from './i18n.js';
 
-/** They outlive the view, so that the reader can look elsewhere meanwhile. */
+/** Outlives the view, so that the user can navigate away and back. */
 let kept = [];
 
 /**
- * The changes that wait, and how to add one: of a `pair` as it was read, to `value`; null deletes it.
- * A later change of the same key replaces the earlier one.
+ * The pending changes. `add` takes the `kv` as it was read and the new `value`; null deletes the key. A later
+ * change to the same key replaces the earlier one.
  */
 export function useTransaction() {
-    const [waiting, set] = useState(kept);
+    const [pending, set] = useState(kept);
     const keep = changes => {
         kept = changes;
         set(changes);
     };
-    const add = each => keep([...waiting.filter(({key}) => key !== each.key), each]);
-    return {waiting, add, clear: () => keep([])};
+    const add = each => keep([...pending.filter(({key}) => key !== each.key), each]);
+    return {pending, add, clear: () => keep([])};
 }
 
-/** The request, which changes nothing if any of the keys was changed since it was read. */
-function together(waiting) {
+/** The transaction, which applies nothing if any key was modified since it was read. */
+function txnRequest(pending) {
     return {
-        compare: waiting.map(({key, pair}) => ({key: btoa(key), target: 'MOD', mod_revision: pair.mod_revision})),
-        success: waiting.map(({key, pair, value}) => (value === null
+        compare: pending.map(({key, kv}) => ({key: btoa(key), target: 'MOD', mod_revision: kv.mod_revision})),
+        success: pending.map(({key, kv, value}) => (value === null
             ? {request_delete_range: {key: btoa(key)}}
-            : {request_put: {key: btoa(key), value: btoa(value), lease: pair.lease ?? '0'}})),
+            : {request_put: {key: btoa(key), value: btoa(value), lease: kv.lease ?? '0'}})),
     };
 }
 
-/** The same for the command line. */
-function command(waiting) {
-    const options = waiting.map(({key, pair, value}) => {
-        const put = pair.lease ? '--update' : '--put';
+/** The equivalent CLI command. */
+function command(pending) {
+    const options = pending.map(({key, kv, value}) => {
+        const put = kv.lease ? '--update' : '--put';
         const step = value === null ? `--delete ${quoted(key)}` : `${put} ${quoted(key)} ${quoted(value)}`;
-        return `--if-revision ${quoted(key)} ${pair.mod_revision ?? 0} ${step}`;
+        return `--if-revision ${quoted(key)} ${kv.mod_revision ?? 0} ${step}`;
     });
     return ['txn', ...options].join(' ');
 }
 
-export function Waiting({transaction, onDone}) {
-    const {waiting, clear} = transaction;
+export function PendingChanges({transaction, onDone}) {
+    const {pending, clear} = transaction;
     const [isOpen, open] = useState(false);
-    if (!waiting.length) {
+    if (!pending.length) {
         return null;
     }
-    const request = {call: 'kv/txn', body: together(waiting), balsa: command(waiting)};
-    const carryOut = async () => {
+    const request = {call: 'kv/txn', body: txnRequest(pending), balsa: command(pending)};
+    const execute = async () => {
         const {succeeded} = await change(request.call, request.body);
         if (!succeeded) {
-            throw new Error(t('Somebody has changed one of these keys meanwhile. Nothing was changed.'));
+            throw new Error(t('One of these keys was modified concurrently. No changes were applied.'));
         }
     };
     return html`
         <p class="notice" role="status">
-            ${many(waiting.length, '{0} change waits to be made.', '{0} changes wait to be made together.')} ${' '}
-            <button class="quiet" onClick=${() => open(true)}>${t('Look and make')}</button>
-            <button class="quiet" onClick=${clear}>${t('Forget')}</button>
+            ${many(pending.length, '{0} change is pending.', '{0} changes are pending in a transaction.')} ${' '}
+            <button class="quiet" onClick=${() => open(true)}>${t('Review')}</button>
+            <button class="quiet" onClick=${clear}>${t('Discard')}</button>
         </p>
         ${isOpen && html`
-            <${Change} title=${t('Make all of these changes?')} verb=${t('Make all')} request=${request}
-                carryOut=${carryOut} onClose=${() => open(false)} onDone=${() => {
+            <${Change} title=${t('Commit these changes in one transaction?')} verb=${t('Commit')} request=${request}
+                execute=${execute} onClose=${() => open(false)} onDone=${() => {
                     clear();
                     onDone();
                 }}>
-                ${waiting.map(({key, pair, value}) => html`
+                ${pending.map(({key, kv, value}) => html`
                     <h3><${Bytes} of=${key} /> ${value === null && html`<span class="bad">${t('deleted')}</span>`}</h3>
-                    ${value !== null && html`<${Difference} before=${pair.value ?? ''} now=${value} />`}`)}
+                    ${value !== null && html`<${Diff} before=${kv.value ?? ''} now=${value} />`}`)}
             <//>`}`;
 }

@@ -1,21 +1,21 @@
-/** Changes of keys while they happen. */
+/** A live view of key changes. */
 import {html, useEffect, useMemo, useRef, useState} from './preact.js';
 import {Commands, quoted} from './actions.js';
 import {Bytes, ofText, startingWith, toText} from './bytes.js';
 import {currentRevision, watch} from './events.js';
-import {Empty, Failure, Table, Title} from './parts.js';
-import {go, link, refine} from './place.js';
-import {clockTime, many, t} from './words.js';
+import {Empty, Failure, Table, Title} from './components.js';
+import {go, link, replaceRoute} from './router.js';
+import {clockTime, many, t} from './i18n.js';
 
-/** Older changes leave the page. */
+/** Older changes are dropped. */
 const CHANGES_MAX = 1000;
 const RETRY_MILLIS = 1000;
 
 /**
- * Collects the changes below `folder`. When a connection is lost, it goes on behind the last revision
- * that it has seen, so nothing is missed. Draws at most once a frame, however fast changes come.
+ * Collects the changes below `prefix`. After a lost connection it resumes from the last revision seen, so
+ * nothing is missed. Renders at most once per frame.
  */
-function useChanges(folder) {
+function useChanges(prefix) {
     const [state, set] = useState({changes: []});
     const latest = useRef([]);
     useEffect(() => {
@@ -30,7 +30,7 @@ function useChanges(folder) {
             set(old => ({...old, isOn: true}));
             for (;;) {
                 try {
-                    for await (const changes of watch(startingWith(folder), String(next), end.signal)) {
+                    for await (const changes of watch(startingWith(prefix), String(next), end.signal)) {
                         const time = new Date();
                         const rows = changes.map(each => ({...each, time, id: `${each.revision} ${each.key}`}));
                         latest.current = [...rows.reverse(), ...latest.current].slice(0, CHANGES_MAX);
@@ -40,9 +40,9 @@ function useChanges(folder) {
                             requestAnimationFrame(draw);
                         }
                     }
-                } catch (problem) {
-                    if (end.signal.aborted || problem.status) {
-                        throw problem;
+                } catch (error) {
+                    if (end.signal.aborted || error.status) {
+                        throw error;
                     }
                 }
                 await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS));
@@ -52,13 +52,13 @@ function useChanges(folder) {
         set({changes: []});
         follow().catch(error => set(old => (end.signal.aborted ? old : {...old, error, isOn: false})));
         return () => end.abort();
-    }, [folder]);
+    }, [prefix]);
     return {...state, clear: () => set({...state, changes: (latest.current = [])})};
 }
 
-export default function Watch({place}) {
-    const {in: folder = '', filter = ''} = place;
-    const {changes, error, isOn, clear} = useChanges(folder);
+export default function Watch({route}) {
+    const {in: prefix = '', filter = ''} = route;
+    const {changes, error, isOn, clear} = useChanges(prefix);
     const [paused, pause] = useState(null);
     const shown = useMemo(() => {
         const isWanted = ({key, value}) => key.includes(filter) || value?.includes(filter);
@@ -78,25 +78,25 @@ export default function Watch({place}) {
             : html`<${Bytes} of=${value} />`)},
     ];
     return html`
-        <${Title} title=${t('Watch')}>${folder ? html`<${Bytes} of=${folder} />` : t('All keys')}<//>
+        <${Title} title=${t('Watch')}>${prefix ? html`<${Bytes} of=${prefix} />` : t('All keys')}<//>
         <form class="bar" onSubmit=${onSubmit}>
-            <input type="search" name="in" key=${folder} aria-label=${t('Keys that begin with')}
-                placeholder=${t('Keys that begin with …')} defaultValue=${toText(folder) ?? ''} />
+            <input type="search" name="in" key=${prefix} aria-label=${t('Key prefix')}
+                placeholder=${t('Key prefix …')} defaultValue=${toText(prefix) ?? ''} />
             <button>${t('Watch')}</button>
             <input type="search" aria-label=${t('Filter')} placeholder=${t('Filter')} defaultValue=${toText(filter)}
-                onInput=${event => refine('watch', {...place, filter: ofText(event.target.value)})} />
+                onInput=${event => replaceRoute('watch', {...route, filter: ofText(event.target.value)})} />
             <button type="button" aria-pressed=${Boolean(paused)} onClick=${() => pause(paused ? null : changes)}>
-                ${paused ? t('Go on') : t('Pause')}</button>
+                ${paused ? t('Resume') : t('Pause')}</button>
             <button type="button" onClick=${clear}>${t('Clear')}</button>
         </form>
         <${Failure} error=${error} />
         ${missed !== 0 && html`
             <p class="weak">${many(missed < 0 ? CHANGES_MAX : missed,
-                '{0} change since the pause', '{0} changes since the pause')}</p>`}
+                '{0} change while paused', '{0} changes while paused')}</p>`}
         ${shown.length
             ? html`<${Table} caption=${t('Changes')} columns=${columns} rows=${shown} id=${({id}) => id} />`
-            : html`<${Empty}>${isOn ? t('Changes appear here as soon as somebody makes them.')
+            : html`<${Empty}>${isOn ? t('Changes appear here in real time.')
                 : t('Connecting …')}<//>`}
-        <${Commands} balsa=${`watch --prefix ${quoted(folder)}`} call="watch"
-            body=${{create_request: startingWith(folder)}} />`;
+        <${Commands} balsa=${`watch --prefix ${quoted(prefix)}`} call="watch"
+            body=${{create_request: startingWith(prefix)}} />`;
 }

@@ -40,7 +40,7 @@ class ConsoleAuditTest {
             page.awaitText("put \"" + KEY);
             page.awaitText("nobody");
             page.fill("Filter", "no such line");
-            page.awaitText("No line is like this.");
+            page.awaitText("No matching lines.");
             assertThat(page.errors()).isEmpty();
         } finally {
             log.setLevel(Level.OFF);

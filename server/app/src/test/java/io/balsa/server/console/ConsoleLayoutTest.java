@@ -77,7 +77,7 @@ class ConsoleLayoutTest {
         var server = TestMembers.leader(members.three());
         fill(server);
         var page = BROWSER.open(TestMembers.uri(server, "/console/"));
-        page.awaitText("All 3 members answer");
+        page.awaitText("All 3 members are reachable");
         photographAll(page, server, "en", 1280, "light");
         page.choose("Language", "中文");
         page.awaitText("概览");

@@ -56,7 +56,7 @@ final class ConsoleMeasurement {
         var process = ProcessHandle.of(Long.parseLong(arguments[1])).orElseThrow();
         try (var chromium = Chromium.start().orElseThrow()) {
             var page = chromium.open(member.resolve("/console/"));
-            page.awaitText("The cluster works");
+            page.awaitText("The cluster is healthy");
             var measurement = new ConsoleMeasurement(member, page);
             measurement.warmUp();
             measurement.paint("first visit", true);
@@ -162,8 +162,8 @@ final class ConsoleMeasurement {
             leave();
             var start = System.nanoTime();
             page.go(member.resolve("/console/#/keys?find=no-such-text" + where));
-            page.awaitText("0 keys were found.");
-            page.await("!text().includes('Looked at')");
+            page.awaitText("0 keys found.");
+            page.await("!text().includes('Scanned')");
             System.out.println(
                     "a search in %,d keys%s: %d ms"
                             .formatted(
@@ -175,7 +175,7 @@ final class ConsoleMeasurement {
 
     private static String puts(int first) {
         return IntStream.range(first, first + KEYS_AT_ONCE)
-                .mapToObj(i -> base64("folder-%d/key-%d".formatted(i % 1000, i)))
+                .mapToObj(i -> base64("prefix-%d/key-%d".formatted(i % 1000, i)))
                 .map(key ->
                         "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"
                                 .formatted(key, base64("a value of some length ".repeat(4))))

@@ -32,13 +32,14 @@ class ConsoleMembersTest {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var page = open(leader, "overview");
-        page.awaitText("All 3 members answer");
+        page.awaitText("All 3 members are reachable");
 
         leader.close();
 
-        page.awaitText("This page goes on with");
+        page.awaitText("Switched to");
         page.awaitText(
-                "Member %s does not answer. The group works.".formatted(leader.state().member()));
+                "Member %s is unreachable. The cluster is available."
+                        .formatted(leader.state().member()));
         page.awaitCount(".leader", 1);
         assertThat(page.errors()).isEmpty();
     }
@@ -55,12 +56,12 @@ class ConsoleMembersTest {
         TestMembers.await(() -> leaderOf(servers) == next);
 
         page.press("Remove " + leader.state().member());
-        page.awaitText("Its id is never used again.");
+        page.awaitText("Its id can never be reused.");
         page.press("Remove");
         TestMembers.await(() -> servers.get(next - 1).state().membership().members().size() == 2);
         page.awaitCount("tbody tr", 2);
-        page.awaitText("The member of this page belongs to no group.");
-        page.awaitText("Go on at " + servers.get(next - 1).clientAddress());
+        page.awaitText("The member serving this page is not part of a cluster.");
+        page.awaitText("Continue at " + servers.get(next - 1).clientAddress());
     }
 
     /// When the third member is added, the members are no longer the first ones.
@@ -90,7 +91,7 @@ class ConsoleMembersTest {
     /// Returns the command that starts it.
     private static String addLearner(BrowserPage page, String address) throws Exception {
         page.press("Add a member");
-        page.fill("Its address for other members", address);
+        page.fill("Peer address", address);
         page.evaluate("document.querySelector('dialog input[type=checkbox]').click()");
         page.press("Add");
         page.awaitText("balsa serve");
@@ -127,10 +128,10 @@ class ConsoleMembersTest {
         page.press("Add");
         page.press("Add a role …");
         page.press("Grant");
-        page.awaitText("Who may do what?");
-        page.press("Turn users on");
-        page.press("Turn on");
-        page.awaitText("This cluster asks who you are.");
+        page.awaitText("Check permissions");
+        page.press("Enable authentication");
+        page.press("Enable");
+        page.awaitText("This cluster requires authentication.");
 
         page.fill("User", "root");
         page.fill("Password", "wrong");
@@ -138,18 +139,18 @@ class ConsoleMembersTest {
         page.awaitText("authentication failed");
         page.fill("Password", "secret");
         page.key("Enter");
-        page.awaitText("Requests need a user whose roles permit them.");
+        page.awaitText("requests require a user whose roles permit them.");
         page.fill("Key", "any/key");
-        page.awaitText("by the role root");
+        page.awaitText("via the role root");
         page.press("Log out");
-        page.awaitText("This cluster asks who you are.");
+        page.awaitText("This cluster requires authentication.");
 
         page.fill("User", "root");
         page.fill("Password", "secret");
         page.press("Log in");
-        page.press("Turn users off");
-        page.press("Turn off");
-        page.awaitText("Everybody who reaches a member may read and change everything.");
+        page.press("Disable authentication");
+        page.press("Disable");
+        page.awaitText("anyone who can reach a member can read and write everything.");
         assertThat(http.post(server, "/v3/kv/put", "{'key':'YQ=='}")).startsWith("200 ");
         assertThat(page.errors()).isEmpty();
     }
@@ -162,22 +163,22 @@ class ConsoleMembersTest {
         page.press("Add a role");
         page.fill("Name", "app");
         confirm(page, "Add", "balsa role add app");
-        page.press("Permit …");
-        page.fill("Keys that begin with", "app/");
+        page.press("Grant permission …");
+        page.fill("Key prefix", "app/");
         confirm(page, "Grant", "balsa role grant-permission --access read --prefix app app/");
         page.press("Add a role …");
         confirm(page, "Grant", "balsa user grant-role 'zoë' app");
         page.awaitCount(".tag", 2);
         page.choose("User", "zoë");
         page.fill("Key", "app/a");
-        page.awaitText("None of the roles permits it.");
-        page.choose("Kind of access", "read");
-        page.awaitText("by the role app");
-        BROWSER.open(page.link()).awaitText("by the role app");
+        page.awaitText("None of the user’s roles permits it.");
+        page.choose("Access type", "read");
+        page.awaitText("via the role app");
+        BROWSER.open(page.link()).awaitText("via the role app");
 
         page.press("Revoke");
         confirm(page, "Revoke", "balsa role revoke-permission --prefix app app/");
-        page.awaitText("None of the roles permits it.");
+        page.awaitText("None of the user’s roles permits it.");
         page.press("Revoke app");
         confirm(page, "Revoke", "balsa user revoke-role 'zoë' app");
         page.awaitCount(".tag", 0);
@@ -224,20 +225,20 @@ class ConsoleMembersTest {
         var endTokens =
                 "import(document.scripts[0].src.replace('main.js', 'api.js')).then(api =>"
                         + " api.change('auth/user/changepw', {name: 'root', password: 'secret'}))"
-                        + ".then(answer => answer.header.revision)";
+                        + ".then(reply => reply.header.revision)";
         var page = open(server, "storage");
         page.fill("User", "root");
         page.fill("Password", "secret");
         page.press("Log in");
-        page.awaitText("Keys by folder");
+        page.awaitText("Keys by prefix");
 
         assertThat(page.evaluate(endTokens).asText()).isEqualTo("1");
         page.press("Access");
-        page.awaitText("Requests need a user whose roles permit them.");
+        page.awaitText("requests require a user whose roles permit them.");
 
         page.evaluate("Date.now = (now => () => now() + 31 * 60_000)(Date.now)");
         assertThat(page.evaluate(endTokens).asText()).isEqualTo("1");
-        page.awaitText("This cluster asks who you are.");
+        page.awaitText("This cluster requires authentication.");
     }
 
     @Test
@@ -261,7 +262,7 @@ class ConsoleMembersTest {
         page.fill("User", "alice");
         page.fill("Password", "secret");
         page.press("Log in");
-        page.awaitText("Your roles permit these keys:");
+        page.awaitText("Your roles grant access to these keys:");
         page.press("app/");
         page.press("a");
         page.awaitText("seen");
@@ -276,7 +277,7 @@ class ConsoleMembersTest {
         page.awaitText("Version");
         page.await("!named('New key') && !named('Edit') && !named('Delete')");
         page.press("Members");
-        page.awaitText("The cluster works, with one member.");
+        page.awaitText("The cluster is healthy, with one member.");
 
         assertThat(page.evaluate("Boolean(named('Add a member') || named('Remove 1'))").asBoolean())
                 .isFalse();

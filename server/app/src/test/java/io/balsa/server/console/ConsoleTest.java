@@ -102,7 +102,7 @@ class ConsoleTest {
         var page = BROWSER.open(URI.create("about:blank"));
         page.forgetFiles();
         page.go(TestMembers.uri(MEMBER.server(), "/console/#/charts"));
-        page.awaitText("99 % of disk writes within");
+        page.awaitText("p99 fsync latency");
         page.await(
                 """
                 (canvas => {
@@ -164,9 +164,9 @@ class ConsoleTest {
         var page = open("locks");
         page.awaitText("worker 7");
         page.await("/Since\\s+\\d\\d:\\d\\d:\\d\\d/.test(text())");
-        page.press("Release by force");
-        page.awaitText("The present holder is not told.");
-        page.press("Release by force");
+        page.press("Force release");
+        page.awaitText("The current holder is not notified.");
+        page.press("Force release");
         page.await("!text().includes('worker 7')");
 
         page.press("Leases");
@@ -210,10 +210,10 @@ class ConsoleTest {
         put("app/motd", "theirs");
         page.fill("Value", "mine");
         page.press("Save");
-        page.awaitText("Somebody else has changed this key.");
+        page.awaitText("Another client modified this key.");
         assertThat(value("app/motd")).isEqualTo("theirs");
 
-        page.press("Go on editing mine");
+        page.press("Keep editing mine");
         page.press("Save");
         page.awaitText("mine");
         assertThat(value("app/motd")).isEqualTo("mine");
@@ -223,8 +223,8 @@ class ConsoleTest {
         awaitNews(page);
         page.fill("Value", "mine again");
         page.press("Save");
-        page.awaitText("Somebody else has deleted this key.");
-        page.press("Go on editing mine");
+        page.awaitText("Another client deleted this key.");
+        page.press("Keep editing mine");
         page.press("Save");
         page.awaitText("mine again");
         page.press("Delete");
@@ -252,17 +252,17 @@ class ConsoleTest {
             page.awaitText("Version");
             page.press("Edit");
             page.fill("Value", "2");
-            page.press("Save later, with others");
+            page.press("Add to transaction");
         }
-        page.awaitText("2 changes wait to be made together.");
+        page.awaitText("2 changes are pending in a transaction.");
         assertThat(value("both/a")).isEqualTo("1");
 
-        page.press("Look and make");
+        page.press("Review");
         page.await(
                 "/balsa txn --if-revision both.a \\d+ --put both.a 2 --if-revision both.b /"
                         + ".test(document.body.textContent)");
-        page.press("Make all");
-        page.await("!text().includes('wait to be made')");
+        page.press("Commit");
+        page.await("!text().includes('are pending')");
 
         assertThat(value("both/a") + value("both/b")).isEqualTo("22");
         assertThat(page.errors()).isEmpty();
@@ -281,16 +281,16 @@ class ConsoleTest {
 
         page.fill("Search", "ähnadel");
         page.press("Search");
-        page.awaitText("0 keys were found.");
-        page.evaluate("field('also in values').click()");
+        page.awaitText("0 keys found.");
+        page.evaluate("field('include values').click()");
         page.press("Search");
-        page.awaitText("1 key was found.");
+        page.awaitText("1 key found.");
         page.press("y");
         page.press("Hex");
         page.awaitText("4e c3 a4");
 
         var linked = BROWSER.open(page.link());
-        linked.awaitText("1 key was found.");
+        linked.awaitText("1 key found.");
         linked.awaitText("4e c3 a4");
         assertThat(page.errors()).isEmpty();
     }
@@ -328,7 +328,7 @@ class ConsoleTest {
         page.press("b\\xff\\x00");
         page.awaitText("000000  ff 00");
         page.press("huge");
-        page.awaitText("The first 64 KiB.");
+        page.awaitText("Showing the first 64 KiB.");
 
         assertThat(page.evaluate("document.title").asText()).isEqualTo("Keys · Balsa");
         assertThat(page.errors()).isEmpty();
@@ -373,14 +373,14 @@ class ConsoleTest {
         page.awaitText("000399");
         page.fill("Search", "99499");
         page.press("Search");
-        page.awaitText("20 keys were found.");
+        page.awaitText("20 keys found.");
         page.press("All keys");
         page.press("some/");
-        page.press("Delete folder");
-        page.awaitText("30 keys begin with");
+        page.press("Delete prefix");
+        page.awaitText("30 keys have the prefix");
         page.fill("Type the number of keys to confirm", "30");
         page.press("Delete all");
-        page.awaitText("No key begins with this.");
+        page.awaitText("No keys with this prefix.");
         assertThat(page.errors()).isEmpty();
     }
 
@@ -393,8 +393,8 @@ class ConsoleTest {
         watch.awaitText("second");
         watch.press("Pause");
         put("config/b", "later");
-        watch.awaitText("1 change since the pause");
-        watch.press("Go on");
+        watch.awaitText("1 change while paused");
+        watch.press("Resume");
         watch.awaitText("later");
         watch.fill("Filter", "second");
         watch.awaitCount("tbody tr", 1);
@@ -403,7 +403,7 @@ class ConsoleTest {
         var page = open("history?key=config/a");
         page.awaitCount("tbody tr", 2);
         page.press("Restore"); // The last row, which is the oldest.
-        page.awaitText("becomes a new revision.");
+        page.awaitText("is written as a new revision.");
         page.press("Restore");
         page.awaitCount("tbody tr", 3);
 
@@ -429,7 +429,7 @@ class ConsoleTest {
         page.awaitText("+ new");
 
         page.evaluate("document.querySelector('tbody tr:last-child a').click()");
-        page.awaitText("This is the store as of revision");
+        page.awaitText("Viewing the store at revision");
         page.press("compared/");
         page.press("a");
         page.await("document.querySelector('.entry pre').innerText.includes('old')");
@@ -442,11 +442,11 @@ class ConsoleTest {
         put("compacted", "2");
         var revision = call("kv/range", "{'key':'YQ=='}").at("/header/revision").asLong();
         var page = open("storage");
-        page.awaitText("Newest snapshot");
+        page.awaitText("Latest snapshot");
         page.awaitText("Merges");
-        page.press("Delete the history");
-        page.awaitText("All keys keep their present values.");
-        page.press("Delete the history");
+        page.press("Compact history");
+        page.awaitText("Current values are kept.");
+        page.press("Compact history");
         page.await("!document.querySelector('dialog')");
 
         var before = "{'key':'YQ==','revision':%d}".formatted(revision - 1);

@@ -1,15 +1,15 @@
-/** What several views are made of. */
+/** Components and hooks shared by the views. */
 import {html, useCallback, useEffect, useLayoutEffect, useRef, useState} from './preact.js';
 import {connection} from './api.js';
 
 /**
- * Loads something, and again every `millis` while somebody looks. `load` gets a signal that ends
- * with the view. Returns what came last, and the error if the latest attempt failed.
+ * Loads data, and polls every `millis` while the view is mounted. `load` receives a signal that aborts on
+ * unmount. Returns the latest value, and the error if the latest attempt failed.
  */
 export function useLive(load, inputs, millis = 0) {
     const [state, set] = useState({});
-    const again = useRef(() => {});
-    // At once, not after the next picture.
+    const reload = useRef(() => {});
+    // Start immediately, not after the next paint.
     useLayoutEffect(() => {
         const end = new AbortController();
         let timer;
@@ -19,24 +19,24 @@ export function useLive(load, inputs, millis = 0) {
             const own = ++runs;
             const next = await load(end.signal).then(value => () => ({value}), error => old => ({...old, error}));
             if (own !== runs || end.signal.aborted) {
-                return; // A later one knows better.
+                return; // Superseded by a later run.
             }
             set(next);
             if (millis) {
                 timer = setTimeout(run, document.hidden ? 20 * millis : millis);
             }
         };
-        again.current = run;
+        reload.current = run;
         run();
         return () => {
             end.abort();
             clearTimeout(timer);
         };
     }, inputs);
-    return {...state, again: useCallback(() => again.current(), [])};
+    return {...state, reload: useCallback(() => reload.current(), [])};
 }
 
-/** Has the browser painted since `isDue` became true? For what must not delay that picture. */
+/** Whether the browser has painted since `isDue` became true. For work that must not delay that paint. */
 export function usePainted(isDue = true) {
     const [isPainted, set] = useState(false);
     useEffect(() => set(isDue), [isDue]);
@@ -47,12 +47,12 @@ export function Failure({error}) {
     return error ? html`<p class="failure" role="alert">${error.message}</p>` : null;
 }
 
-/** What stands in place of an empty list: what to do, not only that it is empty. */
+/** An empty state. It should say what to do, not only that the list is empty. */
 export function Empty({children}) {
     return html`<div class="empty">${children}</div>`;
 }
 
-/** The title of a view, what it is about, and its actions. */
+/** A view's title, description and actions. */
 export function Title({title, children, actions}) {
     useEffect(() => {
         document.title = `${title} · Balsa`;
@@ -65,7 +65,7 @@ export function Title({title, children, actions}) {
         </header>`;
 }
 
-/** A table. A column has a `name`, may have a `kind` for its style, and makes its cell of a row. */
+/** A table. Each column has a `name`, an optional `kind` (CSS class) and a `cell` renderer. */
 export function Table({columns, rows, id, caption}) {
     return html`
         <div class="scroll" tabindex="0" role="region" aria-label=${caption}>
@@ -83,7 +83,7 @@ export function Table({columns, rows, id, caption}) {
         </div>`;
 }
 
-/** A window over the page. The browser keeps the focus in it, and closes it with Escape. */
+/** A modal dialog. The browser traps the focus in it, and closes it on Escape. */
 export function Dialog({title, onClose, children}) {
     const dialog = useRef();
     useEffect(() => dialog.current.showModal(), []);

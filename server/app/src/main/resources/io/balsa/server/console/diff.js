@@ -1,19 +1,19 @@
-/** Shows what differs between two values, line by line. */
+/** A line diff of two values. */
 import {html} from './preact.js';
 import {hex, toText} from './bytes.js';
-import {t} from './words.js';
+import {t} from './i18n.js';
 
-/** Comparing takes time and memory for each pair of lines. */
-const PAIRS_MAX = 4_000_000;
+/** Limits the LCS table, which has a cell for each combination of lines. */
+const CELLS_MAX = 4_000_000;
 const LINES_AROUND = 3;
 
-/** A value as lines: its text, or 16 bytes a line. */
+/** Splits a value into lines: text, or hex with 16 bytes per line. */
 export function linesOf(bytes) {
     const text = toText(bytes);
     return text === null ? hex(bytes).match(/.{1,32}/g) ?? [] : text.split('\n');
 }
 
-/** The lines of both, each `same`, `removed` or `added`, with as many as possible the same. */
+/** A minimal diff, in which each line is `same`, `removed` or `added`. */
 export function compare(before, now) {
     let start = 0;
     while (start < before.length && start < now.length && before[start] === now[start]) {
@@ -33,7 +33,7 @@ export function compare(before, now) {
 
 /** The longest common subsequence: `common[i][j]` is its length from line i of one and j of the other. */
 function compareMiddle(before, now, marked) {
-    if (before.length * now.length > PAIRS_MAX) {
+    if (before.length * now.length > CELLS_MAX) {
         return [...marked(before, 'removed'), ...marked(now, 'added')];
     }
     const common = Array.from({length: before.length + 1}, () => new Uint32Array(now.length + 1));
@@ -59,16 +59,16 @@ function compareMiddle(before, now, marked) {
     return [...lines, ...marked(before.slice(i), 'removed'), ...marked(now.slice(j), 'added')];
 }
 
-/** The lines that differ, with some around them. */
+/** The changed lines, with context. */
 function withContext(lines) {
     const isNear = lines.map((_, at) =>
         lines.slice(Math.max(0, at - LINES_AROUND), at + LINES_AROUND + 1).some(({kind}) => kind !== 'same'));
     return lines.filter((_, at) => isNear[at]);
 }
 
-export function Difference({before, now}) {
+export function Diff({before, now}) {
     if (before === now) {
-        return html`<p class="weak">${t('Both are the same.')}</p>`;
+        return html`<p class="weak">${t('No differences.')}</p>`;
     }
     const signs = {same: ' ', removed: '−', added: '+'};
     return html`

@@ -1,11 +1,8 @@
-/**
- * The words of the page in the language of the reader. English is in the code; other languages are
- * tables from English.
- */
+/** Localization and formatting. English texts are in the code; other languages are tables keyed by them. */
 
 const LANGUAGE = 'balsa.language';
 
-/** The languages, each by its own name. */
+/** The supported languages, by their native names. */
 export const LANGUAGES = {en: 'English', zh: '中文'};
 
 export const language = localStorage.getItem(LANGUAGE)
@@ -15,12 +12,12 @@ const table = language === 'zh' ? (await import('./chinese.js')).default : {};
 
 document.documentElement.lang = language;
 
-export function speak(other) {
+export function setLanguage(other) {
     localStorage.setItem(LANGUAGE, other);
     location.reload();
 }
 
-/** A sentence, with `{0}`, `{1}` and so on replaced by the values. */
+/** Translates a text and substitutes `{0}`, `{1}` and so on. */
 export function t(english, ...values) {
     if (language !== 'en' && !table[english]) {
         console.warn(`not translated: ${english}`);
@@ -28,18 +25,18 @@ export function t(english, ...values) {
     return (table[english] ?? english).replace(/\{(\d)\}/g, (_, at) => values[at]);
 }
 
-/** A number of things: `many(2, '{0} key', '{0} keys')`. */
+/** Pluralizes: `many(2, '{0} key', '{0} keys')`. */
 export function many(number, one, more) {
     return t(Number(number) === 1 ? one : more, count(number));
 }
 
-/** As both languages write it. Not with `Intl`, whose first use would delay the first picture. */
+/** Formats a number. Avoids `Intl`, whose first use would delay the first paint. */
 export function count(number) {
     const rounded = String(Number(Number(number).toFixed(3)));
     return rounded.replace(/\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 }
 
-/** Bytes with a unit that suits them. */
+/** Formats a byte count with a suitable unit. */
 export function size(bytes) {
     let left = Number(bytes);
     for (const unit of ['B', 'KiB', 'MiB', 'GiB']) {
@@ -51,7 +48,7 @@ export function size(bytes) {
     }
 }
 
-/** A duration of some seconds. */
+/** Formats a duration given in seconds. */
 export function duration(seconds) {
     const left = Math.max(0, Math.round(seconds));
     const [hours, minutes] = [Math.floor(left / 3600), Math.floor(left / 60) % 60];

@@ -1,16 +1,16 @@
 /**
- * Where the reader is: a view and what it shows, all of it in the address of the page, so that every
- * state has a link. Values are bytes (see `bytes.js`).
+ * Routing. The view and its parameters are all in the URL, so every state has a link. Values are binary
+ * strings (see `bytes.js`).
  */
 import {useEffect, useState} from './preact.js';
 
-/** A text is written as everywhere on the web. */
+/** Percent-encodes bytes. */
 function toLink(bytes) {
     return bytes.replace(/[^\w./~:-]/g, byte => '%' + byte.charCodeAt(0).toString(16).padStart(2, '0').toUpperCase());
 }
 
 function ofLink(link) {
-    return link.replace(/%([0-9a-f]{2})/gi, (_, pair) => String.fromCharCode(parseInt(pair, 16)));
+    return link.replace(/%([0-9a-f]{2})/gi, (_, part) => String.fromCharCode(parseInt(part, 16)));
 }
 
 /** The link to a view, as in `#/keys?in=app/&key=app/a`. Empty values are left out. */
@@ -26,28 +26,28 @@ export function go(view, values) {
     location.hash = link(view, values);
 }
 
-/** The same without a step in the history of the browser, for what changes with each letter. */
-export function refine(view, values) {
+/** Like `go`, but without a browser history entry. For state that changes on each keystroke. */
+export function replaceRoute(view, values) {
     location.replace(link(view, values));
 }
 
-/** The view and its values now. */
-export function here() {
+/** The current view and its parameters. */
+export function currentRoute() {
     const [view, query = ''] = location.hash.replace(/^#\/?/, '').split('?');
-    const pairs = query.split('&').filter(Boolean).map(pair => {
-        const equals = pair.indexOf('=');
-        return [pair.slice(0, equals), ofLink(pair.slice(equals + 1))];
+    const params = query.split('&').filter(Boolean).map(part => {
+        const equals = part.indexOf('=');
+        return [part.slice(0, equals), ofLink(part.slice(equals + 1))];
     });
-    return {view: view || 'overview', values: Object.fromEntries(pairs)};
+    return {view: view || 'overview', values: Object.fromEntries(params)};
 }
 
-/** The view and its values; drawn again when the reader goes elsewhere. */
-export function usePlace() {
-    const [place, set] = useState(here);
+/** The current view and its parameters; re-renders on navigation. */
+export function useRoute() {
+    const [route, set] = useState(currentRoute);
     useEffect(() => {
-        const onChange = () => set(here());
+        const onChange = () => set(currentRoute());
         addEventListener('hashchange', onChange);
         return () => removeEventListener('hashchange', onChange);
     }, []);
-    return place;
+    return route;
 }

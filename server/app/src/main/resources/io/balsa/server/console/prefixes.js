@@ -1,26 +1,26 @@
-/** Keys as folders: what is directly below a prefix, in few requests, however many keys there are. */
+/** Lists keys hierarchically by prefix, in few requests regardless of the number of keys. */
 import {post, read} from './api.js';
 import {after} from './bytes.js';
 
 const KEYS_PER_REQUEST = 250;
 export const ENTRIES_PER_PAGE = 200;
 
-/** The fields of a request for the keys from `start` until `end`, of which zero means no end. */
+/** The request fields for the range from `start` to `end`; a zero byte means unbounded. */
 function keysFrom(start, end, revision) {
     return {key: btoa(start || '\0'), range_end: btoa(end), revision: revision || '0'};
 }
 
 /**
- * One page of a folder: `entries` are keys with their revisions, and folders with the number of
- * `keys` in them. `next` is where the next page begins; null at the end.
+ * Lists one page below a prefix. `entries` are keys with their revisions, and child prefixes with their
+ * number of `keys`. `next` is the start of the next page, or null at the end.
  *
- * It reads some keys, and where a folder begins, it jumps to the first key behind that. How many keys
- * were skipped follows from how many are left.
+ * It reads a batch of keys, and seeks past each child prefix. The number of skipped keys is derived from the
+ * remaining count.
  */
-export async function list({folder, separator, revision, from}, signal) {
-    const end = after(folder);
+export async function list({prefix, separator, revision, from}, signal) {
+    const end = after(prefix);
     const entries = [];
-    let start = from ?? folder;
+    let start = from ?? prefix;
     let skipped = null;
     while (skipped || entries.length < ENTRIES_PER_PAGE) {
         if (end !== '\0' && start >= end) {
@@ -31,14 +31,14 @@ export async function list({folder, separator, revision, from}, signal) {
             keys_only: true,
             limit: KEYS_PER_REQUEST,
         }, signal);
-        const keys = (page.kvs ?? []).map(pair => ({...pair, key: atob(pair.key)}));
+        const keys = (page.kvs ?? []).map(kv => ({...kv, key: atob(kv.key)}));
         if (skipped) {
             skipped.keys = Math.max(1, skipped.keys - Number(page.count ?? 0));
             skipped = null;
         }
         for (let at = 0; at < keys.length;) {
             const {key} = keys[at];
-            const cut = separator ? key.indexOf(separator, folder.length) : -1;
+            const cut = separator ? key.indexOf(separator, prefix.length) : -1;
             if (cut < 0) {
                 entries.push(keys[at++]);
                 start = key + '\0';
@@ -50,7 +50,7 @@ export async function list({folder, separator, revision, from}, signal) {
                 at++;
             }
             start = after(inner);
-            const entry = {folder: inner, keys: at - first};
+            const entry = {prefix: inner, keys: at - first};
             entries.push(entry);
             if (at === keys.length && page.more) {
                 entry.keys = Number(page.count) - first;
@@ -71,29 +71,29 @@ export async function countKeys(prefix, signal) {
 }
 
 /**
- * Looks through a folder for keys that contain `text`, or whose value does. Those that begin with it
- * come first. Each request looks at a part. Yields what was found so far, and how far it is.
+ * Searches below a prefix for keys, or values, that contain `text`. Keys that start with it come first. Each
+ * request scans one chunk. Yields the results so far and the progress.
  */
-export async function* search({folder, text, inValues}, signal) {
+export async function* search({prefix, text, inValues}, signal) {
     const found = new Map();
-    const total = await countKeys(folder, signal);
-    const ask = async (prefix, wanted, from) => {
+    const total = await countKeys(prefix, signal);
+    const scan = async (prefix, wanted, from) => {
         const body = {prefix: btoa(prefix), text: btoa(wanted), values: Boolean(inValues), from: btoa(from)};
-        const answer = await post('storage/search', body, signal);
-        for (const pair of answer.found) {
-            const key = atob(pair.key);
-            found.set(key, {...pair, key});
+        const response = await post('storage/search', body, signal);
+        for (const kv of response.found) {
+            const key = atob(kv.key);
+            found.set(key, {...kv, key});
         }
-        return answer;
+        return response;
     };
-    await ask(folder + text, '', '');
+    await scan(prefix + text, '', '');
     yield {entries: [...found.values()], seen: 0, total};
     let from = '';
     let seen = 0;
     while (from !== null) {
-        const answer = await ask(folder, text, from);
-        from = answer.next ? atob(answer.next) : null;
-        seen += answer.seen;
+        const response = await scan(prefix, text, from);
+        from = response.next ? atob(response.next) : null;
+        seen += response.seen;
         yield {entries: [...found.values()], seen, total, isDone: from === null};
     }
 }
