@@ -48,11 +48,11 @@ final class LimitConfigReader {
                         count("txn_operations_max", usual.operationsMax()),
                         new WorkLimits(
                                 count("txn_keys_max", (int) usual.work().transactionKeysMax()),
-                                bytes("response_bytes_max", usual.work().answerBytesMax())));
+                                bytes("response_bytes_max", usual.work().responseBytesMax())));
         return new Limits(
                 requests,
                 port(),
-                watches(requests.work().answerBytesMax()),
+                watches(requests.work().responseBytesMax()),
                 new StoreLimits(storeBytes(engine), count("leases_max", LEASES_MAX)),
                 member());
     }
@@ -76,12 +76,12 @@ final class LimitConfigReader {
                         patience.drainNanosMax()));
     }
 
-    private WatchLimits watches(long answerBytesMax) {
+    private WatchLimits watches(long responseBytesMax) {
         var usual = WatchLimits.DEFAULT;
         return new WatchLimits(
                 WatchLimits.ofHeap(percent("watch_heap_percent", WatchLimits.HEAP_PERCENT)),
                 count("watches_per_connection_max", usual.connectionWatchesMax()),
-                Math.min(answerBytesMax, 1 << 30),
+                Math.min(responseBytesMax, 1 << 30),
                 millis("watch_progress_interval_ms", usual.silenceNanosMax()));
     }
 

@@ -26,7 +26,7 @@ public record ClientPortLimits(
     /// What each connection may use for answers, even if others have used up everything. All of
     /// them together: a quarter of the memory for answers.
     long ownAnswerBytes() {
-        return memory.answerBytesMax() / 4 / connectionsMax;
+        return memory.responseBytesMax() / 4 / connectionsMax;
     }
 
     /// The most memory for messages of all clients together. Each principal gets a share, see
@@ -35,8 +35,8 @@ public record ClientPortLimits(
     ///
     /// @param requestBytesMax for requests that have arrived, completely or partly, and have no
     ///   answer yet; beyond that 503 or `RESOURCE_EXHAUSTED`
-    /// @param answerBytesMax for answers that clients have not read yet; beyond that the same
-    public record Memory(long requestBytesMax, long answerBytesMax) {
+    /// @param responseBytesMax for answers that clients have not read yet; beyond that the same
+    public record Memory(long requestBytesMax, long responseBytesMax) {
         public static final int REQUEST_HEAP_PERCENT = 15;
         public static final int ANSWER_HEAP_PERCENT = 25;
 

@@ -41,7 +41,7 @@ record PortMemory(
                     new SharedBudget(limits.requestBytesMax()),
                     new SharedBudget(openCallBytesMax),
                     new SharedBudget(INPUTS_PER_REQUESTS * limits.requestBytesMax()),
-                    new SharedBudget(limits.answerBytesMax()));
+                    new SharedBudget(limits.responseBytesMax()));
         }
     }
 
@@ -50,7 +50,7 @@ record PortMemory(
         var reserve =
                 new Memory(
                         limits.requestBytesMax() / RESERVE_DIVISOR,
-                        limits.answerBytesMax() / RESERVE_DIVISOR);
+                        limits.responseBytesMax() / RESERVE_DIVISOR);
         return new PortMemory(
                 Budgets.of(limits, limits.requestBytesMax() / 2),
                 Budgets.of(reserve, limits.requestBytesMax() / 4),

@@ -22,7 +22,7 @@ public record WatchLimits(
             new WatchLimits(
                     ofHeap(HEAP_PERCENT),
                     200_000,
-                    WorkLimits.DEFAULT.answerBytesMax(),
+                    WorkLimits.DEFAULT.responseBytesMax(),
                     TimeUnit.MINUTES.toNanos(10));
 
     /// A share of what Java may use at most.

@@ -45,7 +45,7 @@ import java.util.List;
 ///     trace     = trace id:16 span id:8               where spans of the command belong
 ///     once      = flags:1 session:bytes serial:number acknowledgedBelow:number
 ///                 [seenRevision:number]               flags + 2 says that it is there
-///     limits    = transactionKeysMax:number answerBytesMax:number
+///     limits    = transactionKeysMax:number responseBytesMax:number
 ///     compact   = revision:number                     without `once` and `limits`
 ///     grant     = id:number ttlMillis:number          this and the next ones likewise
 ///     revoke    = id:number
@@ -267,7 +267,7 @@ public final class CommandFormat {
         }
         if (isLimited) {
             writer.number(limits.transactionKeysMax());
-            writer.number(limits.answerBytesMax());
+            writer.number(limits.responseBytesMax());
         }
         body(writer, command);
     }

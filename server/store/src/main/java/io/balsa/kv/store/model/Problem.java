@@ -13,7 +13,7 @@ public enum Problem {
     TOO_MANY_KEYS(
             Category.INVALID,
             "transaction looks at too many keys: give it smaller ranges, or read outside of it"),
-    /// More than [WorkLimits#answerBytesMax].
+    /// More than [WorkLimits#responseBytesMax].
     RESPONSE_TOO_LARGE(
             Category.INVALID,
             "answer is too large: ask for less at a time, with a limit or a smaller range"),

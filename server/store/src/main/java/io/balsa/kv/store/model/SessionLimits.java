@@ -12,13 +12,13 @@ package io.balsa.kv.store.model;
 ///   the number of tombstones
 /// @param responsesMax responses of one session; beyond that, those with the lowest serials are
 ///   forgotten
-/// @param answerBytesMax approximate bytes of all responses; beyond that, those of the least
+/// @param responseBytesMax approximate bytes of all responses; beyond that, those of the least
 ///   recently used sessions are forgotten. The sessions remain
-public record SessionLimits(int sessionsMax, int responsesMax, long answerBytesMax) {
+public record SessionLimits(int sessionsMax, int responsesMax, long responseBytesMax) {
     public static final SessionLimits DEFAULT = new SessionLimits(10_000, 256, 64L << 20);
 
     public SessionLimits {
-        if (sessionsMax <= 0 || responsesMax <= 0 || answerBytesMax <= 0) {
+        if (sessionsMax <= 0 || responsesMax <= 0 || responseBytesMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
     }

@@ -8,8 +8,8 @@ package io.balsa.kv.store.model;
 ///
 /// @param transactionKeysMax keys that all compares and ranges of a transaction may look at;
 ///   counting keys is free, and comparing 256 bytes of values counts as one key
-/// @param answerBytesMax approximate bytes of an answer
-public record WorkLimits(long transactionKeysMax, long answerBytesMax) {
+/// @param responseBytesMax approximate bytes of an answer
+public record WorkLimits(long transactionKeysMax, long responseBytesMax) {
     public static final WorkLimits DEFAULT = new WorkLimits(250_000, 64L << 20);
 
     /// For commands that were written before there were limits. They must have the same result as
@@ -17,7 +17,7 @@ public record WorkLimits(long transactionKeysMax, long answerBytesMax) {
     public static final WorkLimits NONE = new WorkLimits(Long.MAX_VALUE, Long.MAX_VALUE);
 
     public WorkLimits {
-        if (transactionKeysMax <= 0 || answerBytesMax <= 0) {
+        if (transactionKeysMax <= 0 || responseBytesMax <= 0) {
             throw new IllegalArgumentException("every limit must be positive");
         }
     }

@@ -24,7 +24,7 @@ public final class WorkBudget {
 
     /// For a transaction.
     public static WorkBudget of(WorkLimits limits) {
-        return new WorkBudget(limits.transactionKeysMax(), limits.answerBytesMax());
+        return new WorkBudget(limits.transactionKeysMax(), limits.responseBytesMax());
     }
 
     /// For requests that were checked before.

@@ -51,7 +51,7 @@ public final class Sessions {
     public Sessions(SessionLimits limits) {
         this.limits = limits;
         var count = limits.sessionsMax();
-        var bytes = limits.answerBytesMax();
+        var bytes = limits.responseBytesMax();
         this.pools =
                 List.of(
                         new Pool(count, OwnerSessions::sessionCount, OwnerSessions::evictSession),
@@ -117,7 +117,7 @@ public final class Sessions {
         if (isWrite) {
             own.recordWrite(session, serial, response.revision());
         }
-        if (ResultSize.of(response) > limits.answerBytesMax()) {
+        if (ResultSize.of(response) > limits.responseBytesMax()) {
             own.forgetBelow(session, serial.serial() + 1);
             return;
         }

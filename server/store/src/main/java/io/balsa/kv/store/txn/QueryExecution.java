@@ -38,7 +38,7 @@ public final class QueryExecution {
         var budget =
                 query instanceof Txn
                         ? WorkBudget.of(limits)
-                        : new WorkBudget(Long.MAX_VALUE, limits.answerBytesMax());
+                        : new WorkBudget(Long.MAX_VALUE, limits.responseBytesMax());
         var result = new QueryExecution(view, budget).run(query);
         var problem = budget.problem();
         return problem == null ? result : new Rejected(view.revision(), problem);
@@ -49,7 +49,7 @@ public final class QueryExecution {
         var changes = store.history(key, changesMax + 1);
         var more = changes.size() > changesMax;
         var some = more ? changes.subList(0, changesMax) : changes;
-        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.answerBytesMax()) {
+        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.responseBytesMax()) {
             return new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE);
         }
         return new RangeResult(store.revision(), some, more, some.size());

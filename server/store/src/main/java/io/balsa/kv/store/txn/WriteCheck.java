@@ -36,7 +36,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             return problem(ChosenBranch.of(txn, view.latest(), budget), budget);
         }
         if (command instanceof DeleteRange(_, var previous) && previous) {
-            var budget = new WorkBudget(Long.MAX_VALUE, limits.answerBytesMax());
+            var budget = new WorkBudget(Long.MAX_VALUE, limits.responseBytesMax());
             reserve(command, budget);
             return budget.problem();
         }
