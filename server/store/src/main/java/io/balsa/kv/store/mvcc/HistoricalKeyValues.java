@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param budget pays for each key that is read. When it is used up, scans end early, and counts
 ///   are wrong.
 public record HistoricalKeyValues(
-        LatestKeyValues latest, History.Moment history, long revision, WorkBudget budget)
+        LatestKeyValues latest, History.View history, long revision, WorkBudget budget)
         implements OrderedKeyValues {
 
     @Override
@@ -69,7 +69,7 @@ public record HistoricalKeyValues(
     }
 
     /// The next pair that existed at the revision, or null at the end.
-    private @Nullable KeyValue next(History.Moment.Cursor ended) {
+    private @Nullable KeyValue next(History.View.Cursor ended) {
         for (var pair = ended.next();
                 pair != null && budget.look(WorkBudget.cost(pair));
                 pair = ended.next()) {
@@ -82,12 +82,12 @@ public record HistoricalKeyValues(
 
     /// Inserts pairs of the history between the latest ones, in key order.
     private final class Merge implements Visitor {
-        private final History.Moment.Cursor ended;
+        private final History.View.Cursor ended;
         private final Visitor visitor;
         private @Nullable KeyValue next;
         private boolean goesOn = true;
 
-        Merge(History.Moment.Cursor ended, Visitor visitor) {
+        Merge(History.View.Cursor ended, Visitor visitor) {
             this.ended = ended;
             this.visitor = visitor;
             this.next = HistoricalKeyValues.this.next(ended);

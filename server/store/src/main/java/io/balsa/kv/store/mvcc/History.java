@@ -16,8 +16,8 @@ import java.util.List;
 /// Confined to one thread, but for what [#freeze] returns.
 public final class History {
     private final List<HistoryChunk> chunks = new ArrayList<>();
-    private final Moment now = new Moment(chunks);
-    private @Nullable Moment frozen;
+    private final View now = new View(chunks);
+    private @Nullable View frozen;
 
     /// Grows when the history is frozen: chunks of earlier generations must not change any more.
     private long generation;
@@ -85,14 +85,14 @@ public final class History {
     }
 
     /// The history up to now, to be read on this thread before the next change.
-    Moment now() {
+    View now() {
         return now;
     }
 
     /// The history up to now, to be read by any thread. Costs little.
-    Moment freeze() {
+    View freeze() {
         if (frozen == null) {
-            frozen = new Moment(List.copyOf(chunks));
+            frozen = new View(List.copyOf(chunks));
             generation++;
         }
         return frozen;
@@ -128,10 +128,10 @@ public final class History {
     }
 
     /// The history up to some revision.
-    public static final class Moment {
+    public static final class View {
         private final List<HistoryChunk> chunks;
 
-        private Moment(List<HistoryChunk> chunks) {
+        private View(List<HistoryChunk> chunks) {
             this.chunks = chunks;
         }
 

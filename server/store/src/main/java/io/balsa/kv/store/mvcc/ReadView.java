@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// @param revision the revision of the latest change
 /// @param compactedRevision the first revision that can be read
 public record ReadView(
-        LatestKeyValues latest, History.Moment history, long revision, long compactedRevision) {
+        LatestKeyValues latest, History.View history, long revision, long compactedRevision) {
 
     /// The reason why a range query outside a transaction cannot be answered, or null.
     public @Nullable Problem problem(RangeQuery query) {

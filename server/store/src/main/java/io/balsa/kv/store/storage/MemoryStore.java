@@ -25,7 +25,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     private long generation;
 
     /// The present pairs, if somebody asked for them since the latest change.
-    private @Nullable Moment frozen;
+    private @Nullable View frozen;
 
     /// The number of pairs and bytes before each run, computed when needed. A transaction may count
     /// a thousand ranges.
@@ -179,7 +179,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     @Override
     public LatestKeyValues freeze() {
         if (frozen == null) {
-            frozen = new Moment(List.of(runs.toArray(SortedRun[]::new)), size, bytes);
+            frozen = new View(List.of(runs.toArray(SortedRun[]::new)), size, bytes);
             generation++;
         }
         return frozen;
@@ -216,11 +216,11 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         return latest;
     }
 
-    private static final class Moment extends SortedRunList {
+    private static final class View extends SortedRunList {
         private final long size;
         private final long bytes;
 
-        Moment(List<SortedRun> runs, long size, long bytes) {
+        View(List<SortedRun> runs, long size, long bytes) {
             super(runs);
             this.size = size;
             this.bytes = bytes;

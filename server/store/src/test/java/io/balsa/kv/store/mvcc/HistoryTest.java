@@ -104,7 +104,7 @@ class HistoryTest {
                                 .toList());
     }
 
-    private void assertFinds(History.Moment moment, long revision, KeyRange keys) {
+    private void assertFinds(History.View view, long revision, KeyRange keys) {
         var expected =
                 all.stream()
                         .filter(old -> old.pair().modRevision() <= revision)
@@ -113,13 +113,13 @@ class HistoryTest {
                         .sorted(Comparator.comparing(KeyValue::key))
                         .toList();
 
-        assertThat(pairs(moment, revision, keys)).isEqualTo(expected);
-        assertThat(moment.countMax(keys)).isGreaterThanOrEqualTo(expected.size());
+        assertThat(pairs(view, revision, keys)).isEqualTo(expected);
+        assertThat(view.countMax(keys)).isGreaterThanOrEqualTo(expected.size());
     }
 
-    private static List<KeyValue> pairs(History.Moment moment, long revision, KeyRange keys) {
+    private static List<KeyValue> pairs(History.View view, long revision, KeyRange keys) {
         var pairs = new ArrayList<KeyValue>();
-        var cursor = moment.at(revision, keys);
+        var cursor = view.at(revision, keys);
         for (var pair = cursor.next(); pair != null; pair = cursor.next()) {
             if (pair.modRevision() <= revision) {
                 pairs.add(pair);

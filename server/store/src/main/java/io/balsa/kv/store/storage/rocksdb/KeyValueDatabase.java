@@ -127,18 +127,18 @@ final class KeyValueDatabase implements AutoCloseable {
         }
     }
 
-    /// @param moment null for the present
-    @Nullable KeyValue get(Bytes key, @Nullable Moment moment) {
+    /// @param view null for the present
+    @Nullable KeyValue get(Bytes key, @Nullable View view) {
         try {
-            var value = use(() -> rocks.get(options(moment), key.array()));
+            var value = use(() -> rocks.get(options(view), key.array()));
             return value == null ? null : pair(key, value);
         } finally {
-            Reference.reachabilityFence(moment);
+            Reference.reachabilityFence(view);
         }
     }
 
-    private ReadOptions options(@Nullable Moment moment) {
-        return moment == null ? reading : moment.options;
+    private ReadOptions options(@Nullable View view) {
+        return view == null ? reading : view.options;
     }
 
     private static KeyValue pair(Bytes key, byte[] stored) {
@@ -186,19 +186,16 @@ final class KeyValueDatabase implements AutoCloseable {
         });
     }
 
-    void scan(KeyRange keys, @Nullable Moment moment, Visitor visitor) {
-        iterate(
-                keys,
-                moment,
-                (key, pairs) -> visitor.visit(pair(Bytes.owning(key), pairs.value())));
+    void scan(KeyRange keys, @Nullable View view, Visitor visitor) {
+        iterate(keys, view, (key, pairs) -> visitor.visit(pair(Bytes.owning(key), pairs.value())));
     }
 
-    long measure(KeyRange keys, @Nullable Moment moment, PairMeasure measure) {
+    long measure(KeyRange keys, @Nullable View view, PairMeasure measure) {
         var sum = new long[1];
         var header = new byte[HEADER_BYTES];
         iterate(
                 keys,
-                moment,
+                view,
                 (key, pairs) -> {
                     var bytes = pairs.value(header) - HEADER_BYTES + key.length;
                     sum[0] += measure.of(ByteBuffer.wrap(header).getLong(Long.BYTES), bytes);
@@ -214,9 +211,9 @@ final class KeyValueDatabase implements AutoCloseable {
         boolean look(byte[] key, RocksIterator pairs);
     }
 
-    private void iterate(KeyRange keys, @Nullable Moment moment, Step step) {
+    private void iterate(KeyRange keys, @Nullable View view, Step step) {
         use(() -> {
-            try (var pairs = rocks.newIterator(options(moment))) {
+            try (var pairs = rocks.newIterator(options(view))) {
                 var isMore = true;
                 for (pairs.seek(keys.key().array()); isMore && pairs.isValid(); pairs.next()) {
                     var key = pairs.key();
@@ -225,26 +222,26 @@ final class KeyValueDatabase implements AutoCloseable {
                 pairs.status();
                 return keys;
             } finally {
-                Reference.reachabilityFence(moment);
+                Reference.reachabilityFence(view);
             }
         });
     }
 
     /// The pairs as they are now. RocksDB keeps them until nobody refers to the moment any more.
-    Moment freeze() {
+    View freeze() {
         return use(() -> {
-            var moment = new Moment(rocks.getSnapshot());
-            cleaner.register(moment, new Release(this, moment.snapshot, moment.options));
-            return moment;
+            var view = new View(rocks.getSnapshot());
+            cleaner.register(view, new Release(this, view.snapshot, view.options));
+            return view;
         });
     }
 
     /// The pairs at one moment.
-    static final class Moment {
+    static final class View {
         private final Snapshot snapshot;
         private final ReadOptions options;
 
-        Moment(Snapshot snapshot) {
+        View(Snapshot snapshot) {
             this.snapshot = snapshot;
             this.options = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
         }

@@ -29,7 +29,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
     private volatile long largestPair;
 
     /// The present pairs, if somebody asked for them since the latest change.
-    private @Nullable Moment frozen;
+    private @Nullable View frozen;
 
     /// The pair that was read last. A write often follows a read of the same key.
     private @Nullable KeyValue latest;
@@ -196,7 +196,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
     @Override
     public LatestKeyValues freeze() {
         if (frozen == null) {
-            frozen = new Moment(List.copyOf(sections), database);
+            frozen = new View(List.copyOf(sections), database);
         }
         return frozen;
     }
@@ -214,29 +214,29 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
     }
 
     /// The pairs at one moment.
-    private static final class Moment extends SectionList {
+    private static final class View extends SectionList {
         private final KeyValueDatabase database;
-        private final KeyValueDatabase.Moment moment;
+        private final KeyValueDatabase.View view;
 
-        Moment(List<Section> sections, KeyValueDatabase database) {
+        View(List<Section> sections, KeyValueDatabase database) {
             super(sections);
             this.database = database;
-            this.moment = database.freeze();
+            this.view = database.freeze();
         }
 
         @Override
         public @Nullable KeyValue get(Bytes key) {
-            return database.get(key, moment);
+            return database.get(key, view);
         }
 
         @Override
         public void scan(KeyRange keys, Visitor visitor) {
-            database.scan(keys, moment, visitor);
+            database.scan(keys, view, visitor);
         }
 
         @Override
         long measure(KeyRange keys, PairMeasure measure) {
-            return database.measure(keys, moment, measure);
+            return database.measure(keys, view, measure);
         }
     }
 }
