@@ -147,17 +147,16 @@ public final class History {
                 return;
             }
             var index = indexOfChunk(key, Long.MAX_VALUE);
-            for (var place = chunks.get(index).place(key, Long.MAX_VALUE); ; place--) {
-                while (place == 0) {
+            for (var slot = chunks.get(index).slot(key, Long.MAX_VALUE); ; slot--) {
+                while (slot == 0) {
                     if (index == 0) {
                         return;
                     }
                     index--;
-                    place = chunks.get(index).size();
+                    slot = chunks.get(index).size();
                 }
                 var chunk = chunks.get(index);
-                if (!chunk.hasKey(place - 1, key)
-                        || !chunk.scanBack(place - 1, revision, visitor)) {
+                if (!chunk.hasKey(slot - 1, key) || !chunk.scanBack(slot - 1, revision, visitor)) {
                     return;
                 }
             }
@@ -198,7 +197,7 @@ public final class History {
             private final long revision;
             private final KeyRange keys;
             private int index;
-            private int place;
+            private int slot;
 
             private Cursor(long revision, KeyRange keys) {
                 this.revision = revision;
@@ -214,16 +213,16 @@ public final class History {
             @Nullable KeyValue next() {
                 while (index < chunks.size()) {
                     var chunk = chunks.get(index);
-                    if (place < chunk.size() && !keys.contains(chunk.key(place))) {
+                    if (slot < chunk.size() && !keys.contains(chunk.key(slot))) {
                         index = chunks.size();
-                    } else if (place == chunk.size() || chunk.newestEnd() <= revision) {
+                    } else if (slot == chunk.size() || chunk.newestEnd() <= revision) {
                         index++;
-                        place = 0;
-                    } else if (chunk.newestEnd(place) <= revision) {
-                        place++;
+                        slot = 0;
+                    } else if (chunk.newestEnd(slot) <= revision) {
+                        slot++;
                     } else {
-                        var pair = chunk.firstAfter(place++, revision);
-                        passBy(pair.key());
+                        var pair = chunk.firstAfter(slot++, revision);
+                        skipKey(pair.key());
                         return pair;
                     }
                 }
@@ -231,16 +230,16 @@ public final class History {
             }
 
             /// Leaves out all further pairs of a key.
-            private void passBy(Bytes key) {
+            private void skipKey(Bytes key) {
                 var chunk = chunks.get(index);
-                if (place == chunk.size() || chunk.hasKey(place, key)) {
+                if (slot == chunk.size() || chunk.hasKey(slot, key)) {
                     moveTo(key, Long.MAX_VALUE);
                 }
             }
 
             private void moveTo(Bytes key, long end) {
                 index = indexOfChunk(key, end);
-                place = chunks.get(index).place(key, end);
+                slot = chunks.get(index).slot(key, end);
             }
         }
     }

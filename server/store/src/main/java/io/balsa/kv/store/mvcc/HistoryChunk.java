@@ -11,7 +11,7 @@ import java.util.Arrays;
 /// next. A key with many versions, or several lives, has several places. So most pairs are appended
 /// to a place, and move nothing.
 final class HistoryChunk {
-    private static final int PLACES_MAX = 128;
+    private static final int SLOTS_MAX = 128;
     private static final int VERSIONS_MAX = 32;
 
     private final long generation;
@@ -46,9 +46,9 @@ final class HistoryChunk {
     HistoryChunk copy(long generation) {
         var copy = new HistoryChunk(generation);
         copy.versions = versions.clone();
-        for (var place = 0; place < size; place++) {
-            if (counts[place] < versions[place].length) {
-                copy.versions[place] = versions[place].clone();
+        for (var slot = 0; slot < size; slot++) {
+            if (counts[slot] < versions[slot].length) {
+                copy.versions[slot] = versions[slot].clone();
             }
         }
         copy.counts = counts.clone();
@@ -68,11 +68,11 @@ final class HistoryChunk {
     }
 
     boolean isFull() {
-        return size == PLACES_MAX;
+        return size == SLOTS_MAX;
     }
 
     boolean hasRoomFor(HistoryChunk next) {
-        return size + next.size <= PLACES_MAX / 2;
+        return size + next.size <= SLOTS_MAX / 2;
     }
 
     /// No pair in here ended before.
@@ -85,16 +85,16 @@ final class HistoryChunk {
         return newestEnd;
     }
 
-    long newestEnd(int place) {
-        return ends[place];
+    long newestEnd(int slot) {
+        return ends[slot];
     }
 
-    Bytes key(int place) {
-        return Bytes.owning(keys[place]);
+    Bytes key(int slot) {
+        return Bytes.owning(keys[slot]);
     }
 
-    boolean hasKey(int place, Bytes key) {
-        return Arrays.equals(keys[place], key.array());
+    boolean hasKey(int slot, Bytes key) {
+        return Arrays.equals(keys[slot], key.array());
     }
 
     /// Are all its pairs after one of `key` that ended at `end`?
@@ -104,7 +104,7 @@ final class HistoryChunk {
     }
 
     /// The first place with a pair that is not before one of `key` that ended at `end`.
-    int place(Bytes key, long end) {
+    int slot(Bytes key, long end) {
         var low = 0;
         var high = size;
         while (low < high) {
@@ -120,24 +120,22 @@ final class HistoryChunk {
     }
 
     /// The first pair of a place to end after `revision`. There must be one.
-    KeyValue firstAfter(int place, long revision) {
-        return versions[place][countUntil(place, revision)];
+    KeyValue firstAfter(int slot, long revision) {
+        return versions[slot][countUntil(slot, revision)];
     }
 
     /// The revision that overwrote or deleted a version.
-    private long end(int place, int version) {
-        return version + 1 < counts[place]
-                ? versions[place][version + 1].modRevision()
-                : ends[place];
+    private long end(int slot, int version) {
+        return version + 1 < counts[slot] ? versions[slot][version + 1].modRevision() : ends[slot];
     }
 
     /// How many versions of a place did not end after `revision`.
-    private int countUntil(int place, long revision) {
+    private int countUntil(int slot, long revision) {
         var low = 0;
-        var high = counts[place];
+        var high = counts[slot];
         while (low < high) {
             var middle = (low + high) >>> 1;
-            if (end(place, middle) <= revision) {
+            if (end(slot, middle) <= revision) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -148,10 +146,10 @@ final class HistoryChunk {
 
     /// Shows the pairs of a place that ended after `revision`, the latest first. Returns whether
     /// earlier ones are wanted, too.
-    boolean scanBack(int place, long revision, History.EndVisitor visitor) {
-        for (var i = counts[place] - 1; i >= 0; i--) {
-            var end = end(place, i);
-            if (end <= revision || !visitor.visit(versions[place][i], end)) {
+    boolean scanBack(int slot, long revision, History.EndVisitor visitor) {
+        for (var i = counts[slot] - 1; i >= 0; i--) {
+            var end = end(slot, i);
+            if (end <= revision || !visitor.visit(versions[slot][i], end)) {
                 return false;
             }
         }
@@ -160,7 +158,7 @@ final class HistoryChunk {
 
     /// Adds a pair that was there until `end`, the revision of the latest change.
     void add(KeyValue pair, long end) {
-        var last = place(pair.key(), Long.MAX_VALUE) - 1;
+        var last = slot(pair.key(), Long.MAX_VALUE) - 1;
         if (last < 0
                 || counts[last] == VERSIONS_MAX
                 || ends[last] != pair.modRevision()
@@ -178,27 +176,27 @@ final class HistoryChunk {
     }
 
     /// Makes a new place for the first `count` of some versions, of which the last ended at `end`.
-    private void insert(int place, KeyValue[] some, int count, long end) {
+    private void insert(int slot, KeyValue[] some, int count, long end) {
         if (size == keys.length) {
             versions = Arrays.copyOf(versions, 2 * size);
             counts = Arrays.copyOf(counts, 2 * size);
             keys = Arrays.copyOf(keys, 2 * size);
             ends = Arrays.copyOf(ends, 2 * size);
         }
-        System.arraycopy(versions, place, versions, place + 1, size - place);
-        System.arraycopy(counts, place, counts, place + 1, size - place);
-        System.arraycopy(keys, place, keys, place + 1, size - place);
-        System.arraycopy(ends, place, ends, place + 1, size - place);
+        System.arraycopy(versions, slot, versions, slot + 1, size - slot);
+        System.arraycopy(counts, slot, counts, slot + 1, size - slot);
+        System.arraycopy(keys, slot, keys, slot + 1, size - slot);
+        System.arraycopy(ends, slot, ends, slot + 1, size - slot);
         size++;
-        versions[place] = some;
-        counts[place] = count;
-        keys[place] = some[0].key().array();
-        ends[place] = end;
-        if (place == 0) {
+        versions[slot] = some;
+        counts[slot] = count;
+        keys[slot] = some[0].key().array();
+        ends[slot] = end;
+        if (slot == 0) {
             firstKey = keys[0];
             firstEnd = end(0, 0);
         }
-        oldestEnd = Math.min(oldestEnd, end(place, 0));
+        oldestEnd = Math.min(oldestEnd, end(slot, 0));
         newestEnd = Math.max(newestEnd, end);
     }
 
@@ -219,15 +217,15 @@ final class HistoryChunk {
     /// others.
     long copyTo(HistoryChunk target, long revision) {
         var left = 0L;
-        for (var place = 0; place < size; place++) {
-            var all = versions[place];
-            var gone = countUntil(place, revision);
+        for (var slot = 0; slot < size; slot++) {
+            var all = versions[slot];
+            var gone = countUntil(slot, revision);
             for (var i = 0; i < gone; i++) {
                 left += all[i].heapBytes();
             }
-            if (gone < counts[place]) {
-                var kept = Arrays.copyOfRange(all, gone, counts[place]);
-                target.insert(target.size, kept, kept.length, ends[place]);
+            if (gone < counts[slot]) {
+                var kept = Arrays.copyOfRange(all, gone, counts[slot]);
+                target.insert(target.size, kept, kept.length, ends[slot]);
             }
         }
         return left;

@@ -103,7 +103,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         if (run.isFull()) {
             // Keys that come in order, as from a snapshot, fill the runs.
             var last = run.size() - 1;
-            var isAtEnd = index == runs.size() - 1 && run.place(pair.key()) == last;
+            var isAtEnd = index == runs.size() - 1 && run.slot(pair.key()) == last;
             runs.add(index + 1, run.split(isAtEnd ? last : run.size() / 2));
         }
     }
@@ -112,8 +112,8 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     public void remove(Bytes key) {
         if (get(key) != null) {
             var index = indexOfRun(key);
-            var place = runs.get(index).place(key);
-            remove(index, place, place + 1);
+            var slot = runs.get(index).slot(key);
+            remove(index, slot, slot + 1);
             join(index);
         }
     }
@@ -130,8 +130,8 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         }
         var first = indexOfRun(keys.key());
         var last = keys.isUnbounded() ? runs.size() - 1 : indexOfRun(keys.end());
-        var from = runs.get(first).place(keys.key());
-        var to = keys.isUnbounded() ? runs.get(last).size() : runs.get(last).place(keys.end());
+        var from = runs.get(first).slot(keys.key());
+        var to = keys.isUnbounded() ? runs.get(last).size() : runs.get(last).slot(keys.end());
         if (first == last) {
             remove(first, from, to);
         } else {

@@ -61,9 +61,9 @@ final class SortedRun {
     }
 
     /// The bytes of all keys and values before a place.
-    long bytesBefore(int place) {
+    long bytesBefore(int slot) {
         var sum = 0L;
-        for (var i = 0; i < place; i++) {
+        for (var i = 0; i < slot; i++) {
             sum += at(i).bytes();
         }
         return sum;
@@ -85,8 +85,8 @@ final class SortedRun {
         return size == PAIRS_MAX;
     }
 
-    KeyValue at(int place) {
-        return requireNonNull(pairs[place]);
+    KeyValue at(int slot) {
+        return requireNonNull(pairs[slot]);
     }
 
     /// Are all its keys after this one?
@@ -95,24 +95,24 @@ final class SortedRun {
     }
 
     @Nullable KeyValue get(Bytes key) {
-        var place = place(key);
-        return has(key, place) ? at(place) : null;
+        var slot = slot(key);
+        return has(key, slot) ? at(slot) : null;
     }
 
     /// Puts a pair in its place. Returns the replaced pair, if any.
     @Nullable KeyValue put(KeyValue pair) {
-        var place = place(pair.key());
-        var overwritten = has(pair.key(), place) ? at(place) : null;
+        var slot = slot(pair.key());
+        var overwritten = has(pair.key(), slot) ? at(slot) : null;
         if (overwritten == null) {
-            System.arraycopy(keys, place, keys, place + 1, size - place);
-            System.arraycopy(pairs, place, pairs, place + 1, size - place);
-            keys[place] = pair.key().array();
+            System.arraycopy(keys, slot, keys, slot + 1, size - slot);
+            System.arraycopy(pairs, slot, pairs, slot + 1, size - slot);
+            keys[slot] = pair.key().array();
             size++;
         } else {
             bytes -= overwritten.bytes();
             digest -= StateHash.of(overwritten);
         }
-        pairs[place] = pair;
+        pairs[slot] = pair;
         newestRevision = Math.max(newestRevision, pair.modRevision());
         bytes += pair.bytes();
         digest += StateHash.of(pair);
@@ -170,7 +170,7 @@ final class SortedRun {
     }
 
     /// The place of the first key that is not before `key`, or the size if there is none.
-    int place(Bytes key) {
+    int slot(Bytes key) {
         // A write follows the read of its key, and a snapshot has one key after the other.
         var hint = Math.min(latest, size);
         var isLater = hint < size && compare(hint, key) < 0;
@@ -189,11 +189,11 @@ final class SortedRun {
         return low;
     }
 
-    private boolean has(Bytes key, int place) {
-        return place < size && Arrays.equals(keys[place], key.array());
+    private boolean has(Bytes key, int slot) {
+        return slot < size && Arrays.equals(keys[slot], key.array());
     }
 
-    private int compare(int place, Bytes key) {
-        return Arrays.compareUnsigned(keys[place], key.array());
+    private int compare(int slot, Bytes key) {
+        return Arrays.compareUnsigned(keys[slot], key.array());
     }
 }

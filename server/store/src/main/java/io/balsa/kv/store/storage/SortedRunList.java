@@ -57,9 +57,9 @@ abstract class SortedRunList implements LatestKeyValues {
         var last = keys.isUnbounded() ? runs.size() - 1 : indexOfRun(keys.end());
         for (var i = first; i <= last; i++) {
             var run = runs.get(i);
-            var from = i == first ? run.place(keys.key()) : 0;
+            var from = i == first ? run.slot(keys.key()) : 0;
             var isWhole = i < last || keys.isUnbounded();
-            count += run.countUntil(revision, from, isWhole ? run.size() : run.place(keys.end()));
+            count += run.countUntil(revision, from, isWhole ? run.size() : run.slot(keys.end()));
         }
         return count;
     }
@@ -82,11 +82,11 @@ abstract class SortedRunList implements LatestKeyValues {
             return;
         }
         var index = indexOfRun(keys.key());
-        var place = runs.get(index).place(keys.key());
-        for (; index < runs.size(); index++, place = 0) {
+        var slot = runs.get(index).slot(keys.key());
+        for (; index < runs.size(); index++, slot = 0) {
             var run = runs.get(index);
-            for (; place < run.size(); place++) {
-                var pair = run.at(place);
+            for (; slot < run.size(); slot++) {
+                var pair = run.at(slot);
                 if (!keys.contains(pair.key()) || !visitor.visit(pair)) {
                     return;
                 }
@@ -99,7 +99,7 @@ abstract class SortedRunList implements LatestKeyValues {
             return 0;
         }
         var index = indexOfRun(key);
-        return pairsBefore(index) + runs.get(index).place(key);
+        return pairsBefore(index) + runs.get(index).slot(key);
     }
 
     /// The number of pairs in all runs before one.
@@ -117,7 +117,7 @@ abstract class SortedRunList implements LatestKeyValues {
         }
         var index = indexOfRun(key);
         var run = runs.get(index);
-        return bytesBefore(index) + run.bytesBefore(run.place(key));
+        return bytesBefore(index) + run.bytesBefore(run.slot(key));
     }
 
     /// The bytes of the pairs in all runs before one.
