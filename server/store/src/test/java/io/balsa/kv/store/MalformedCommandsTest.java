@@ -62,13 +62,13 @@ class MalformedCommandsTest {
     void everyByteInEveryPlaceIsAnswered() {
         for (var seed = 0; seed < 20; seed++) {
             var bytes = encoded(seed);
-            for (var place = 0; place < bytes.length; place++) {
-                var kept = bytes[place];
+            for (var position = 0; position < bytes.length; position++) {
+                var kept = bytes[position];
                 for (var value = 0; value < 256; value++) {
-                    bytes[place] = (byte) value;
+                    bytes[position] = (byte) value;
                     apply(bytes);
                 }
-                bytes[place] = kept;
+                bytes[position] = kept;
             }
         }
     }

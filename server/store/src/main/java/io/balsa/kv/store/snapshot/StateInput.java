@@ -53,9 +53,9 @@ final class StateInput extends InputStream {
         if (end - next < count && !fill(count)) {
             throw new EOFException("the snapshot ends too early");
         }
-        var place = next;
+        var position = next;
         next += count;
-        return place;
+        return position;
     }
 
     @Override
@@ -105,8 +105,8 @@ final class StateInput extends InputStream {
             return Bytes.EMPTY;
         }
         if (length <= buffer.length) {
-            var place = take(length);
-            return Bytes.owning(Arrays.copyOfRange(buffer, place, place + length));
+            var position = take(length);
+            return Bytes.owning(Arrays.copyOfRange(buffer, position, position + length));
         }
         var bytes = readNBytes(length); // Takes no more memory than the stream has bytes.
         if (bytes.length < length) {

@@ -56,25 +56,25 @@ class MutatedStateTest {
         return bytes.toByteArray();
     }
 
-    private byte[] mutated(byte[] sound) {
-        var bytes = sound.clone();
+    private byte[] mutated(byte[] intact) {
+        var bytes = intact.clone();
         for (var i = random.nextInt(1, 4); i > 0; i--) {
-            var place = random.nextInt(bytes.length - Long.BYTES);
+            var position = random.nextInt(bytes.length - Long.BYTES);
             switch (random.nextInt(4)) {
-                case 0 -> bytes[place] = (byte) random.nextInt();
+                case 0 -> bytes[position] = (byte) random.nextInt();
                 case 1 -> {
                     var extreme = EXTREMES[random.nextInt(EXTREMES.length)];
                     var size = random.nextBoolean() ? Integer.BYTES : Long.BYTES;
                     for (var at = 0; at < size; at++) {
-                        bytes[place + at] = (byte) (extreme >> (Byte.SIZE * (size - 1 - at)));
+                        bytes[position + at] = (byte) (extreme >> (Byte.SIZE * (size - 1 - at)));
                     }
                 }
-                case 2 -> bytes = Arrays.copyOf(bytes, Math.max(place, 2 * Long.BYTES));
+                case 2 -> bytes = Arrays.copyOf(bytes, Math.max(position, 2 * Long.BYTES));
                 default -> {
                     var from = random.nextInt(bytes.length);
                     var length = Math.min(random.nextInt(100), bytes.length - from);
                     System.arraycopy(
-                            bytes, from, bytes, Math.min(place, bytes.length - length), length);
+                            bytes, from, bytes, Math.min(position, bytes.length - length), length);
                 }
             }
         }
@@ -83,19 +83,19 @@ class MutatedStateTest {
 
     @Test
     void isReadOrRefused() throws IOException {
-        var sound = snapshot();
-        new KvStore().restore(new ByteArrayInputStream(sound));
+        var intact = snapshot();
+        new KvStore().restore(new ByteArrayInputStream(intact));
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         var refused = 0;
         var read = 0;
         while (System.nanoTime() < end || refused < 100) {
-            var bytes = mutated(sound);
+            var bytes = mutated(intact);
             try {
                 new KvStore().restore(new ByteArrayInputStream(bytes));
                 new StateMerger()
                         .merge(() -> new ByteArrayInputStream(bytes), new ByteArrayOutputStream());
                 read++;
-            } catch (IOException told) {
+            } catch (IOException expected) {
                 refused++;
             }
         }
