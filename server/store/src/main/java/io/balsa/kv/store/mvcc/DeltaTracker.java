@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 /// snapshot holds the whole state again, and costs little more.
 public final class DeltaTracker {
     /// A delta may be so much smaller than the whole state, or more.
-    private static final long DELTA_PART = 2;
+    private static final long DELTA_DIVISOR = 2;
 
     /// The memory for changes that were compacted, as a part of the size of the store, and of the
     /// heap: the store may be larger than that.
-    private static final long KEPT_PART = 8;
+    private static final long RETAINED_DIVISOR = 8;
 
-    private static final long HEAP_PART = 16;
+    private static final long HEAP_DIVISOR = 16;
 
     private final List<KeyChangeLog> compacted = new ArrayList<>();
 
@@ -29,10 +29,10 @@ public final class DeltaTracker {
     private long changedBytes;
 
     /// The state of the newest snapshot; null if it is not known.
-    private volatile @Nullable Place stored;
+    private volatile @Nullable Mark stored;
 
     /// A moment in the life of the store.
-    private record Place(long revision, long changedBytes) {}
+    private record Mark(long revision, long changedBytes) {}
 
     /// The changes at one moment, for any thread.
     ///
@@ -68,7 +68,9 @@ public final class DeltaTracker {
             return;
         }
         var keptMax =
-                Math.min(storeBytes / KEPT_PART, Runtime.getRuntime().maxMemory() / HEAP_PART);
+                Math.min(
+                        storeBytes / RETAINED_DIVISOR,
+                        Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
         if (changedBytes - since.changedBytes > keptMax) {
             forget();
         } else {
@@ -89,15 +91,15 @@ public final class DeltaTracker {
     /// The present state will be in a snapshot. Run what this returns when it is on disk, on any
     /// thread.
     Runnable onView(long revision) {
-        var place = new Place(revision, changedBytes);
-        return () -> stored = place;
+        var mark = new Mark(revision, changedBytes);
+        return () -> stored = mark;
     }
 
     /// The changes since the newest snapshot; null if they are not known, or not much smaller than
     /// the whole state.
     @Nullable Frozen freeze(KeyChangeLog log, long storeBytes) {
         var since = stored;
-        if (since == null || (changedBytes - since.changedBytes) * DELTA_PART > storeBytes) {
+        if (since == null || (changedBytes - since.changedBytes) * DELTA_DIVISOR > storeBytes) {
             return null;
         }
         var logs = new ArrayList<>(compacted);
