@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
 /// Any thread can use it.
 public final class LeaseClock implements LeaseListener {
     /// How long to wait before a lease whose time is over is due again.
-    private static final long REPEAT_MILLIS = 2_000;
+    private static final long RETRY_MILLIS = 2_000;
 
     /// How often the remaining time of leases is recorded that live longer than that. Otherwise a
     /// restart of all members would renew them.
@@ -37,17 +37,17 @@ public final class LeaseClock implements LeaseListener {
     /// have tried again by then.
     private static final long NEW_LEADER_GRACE_MILLIS = 5_000;
 
-    private static final int OUTDATED_LOOKS_MAX = 1_000;
+    private static final int STALE_CHECKS_MAX = 1_000;
 
     private final LongSupplier clock;
 
     /// Can be read without a lock, so that long lists of leases delay nobody. A snapshot replaces
     /// it.
-    private volatile Map<Long, Times> leases = new ConcurrentHashMap<>();
+    private volatile Map<Long, Expiry> leases = new ConcurrentHashMap<>();
 
     /// When to look at a lease again. A renewal changes nothing here, so it is cheap.
-    private final PriorityQueue<Look> looks =
-            new PriorityQueue<>(Comparator.comparingLong(Look::at));
+    private final PriorityQueue<Check> checks =
+            new PriorityQueue<>(Comparator.comparingLong(Check::at));
 
     /// Times that are not recorded yet.
     private final Queue<Remaining> checkpoint = new ArrayDeque<>();
@@ -56,15 +56,15 @@ public final class LeaseClock implements LeaseListener {
     private long leaderSince;
     private long checkpointAt;
 
-    /// @param at when to look; outdated if it is not the lease's [Times#lookAt]
-    private record Look(long at, long id) {}
+    /// @param at when to look; outdated if it is not the lease's [Expiry#checkAt]
+    private record Check(long at, long id) {}
 
-    private static final class Times {
+    private static final class Expiry {
         volatile Lease lease;
         volatile long end;
-        long lookAt;
+        long checkAt;
 
-        Times(Lease lease, long end) {
+        Expiry(Lease lease, long end) {
             this.lease = lease;
             this.end = end;
         }
@@ -78,31 +78,31 @@ public final class LeaseClock implements LeaseListener {
     @Override
     public synchronized void onRestored(Collection<Lease> all) {
         var now = clock.getAsLong();
-        var restored = new ConcurrentHashMap<Long, Times>();
+        var restored = new ConcurrentHashMap<Long, Expiry>();
         for (var lease : all) {
-            restored.put(lease.id(), new Times(lease, now + lease.remainingMillis()));
+            restored.put(lease.id(), new Expiry(lease, now + lease.remainingMillis()));
         }
         leases = restored;
-        looks.clear();
-        restored.values().forEach(times -> lookAt(times, times.end));
+        checks.clear();
+        restored.values().forEach(expiry -> checkAt(expiry, expiry.end));
     }
 
     @Override
     public synchronized void onTime(Lease lease) {
         var end = clock.getAsLong() + lease.remainingMillis();
-        var times = leases.get(lease.id());
-        if (times == null) {
-            times = new Times(lease, end);
-            leases.put(lease.id(), times);
-            lookAt(times, end);
+        var expiry = leases.get(lease.id());
+        if (expiry == null) {
+            expiry = new Expiry(lease, end);
+            leases.put(lease.id(), expiry);
+            checkAt(expiry, end);
             return;
         }
         // A recorded time says how much was left when it was proposed, which was earlier.
-        var isRenewed = lease.renewals() != times.lease.renewals();
-        times.end = isRenewed ? end : Math.min(times.end, end);
-        times.lease = lease;
-        if (times.end < times.lookAt) {
-            lookAt(times, times.end);
+        var isRenewed = lease.renewals() != expiry.lease.renewals();
+        expiry.end = isRenewed ? end : Math.min(expiry.end, end);
+        expiry.lease = lease;
+        if (expiry.end < expiry.checkAt) {
+            checkAt(expiry, expiry.end);
         }
     }
 
@@ -111,19 +111,19 @@ public final class LeaseClock implements LeaseListener {
         leases.remove(id);
     }
 
-    private void lookAt(Times times, long at) {
-        times.lookAt = at;
-        looks.add(new Look(at, times.lease.id()));
+    private void checkAt(Expiry expiry, long at) {
+        expiry.checkAt = at;
+        checks.add(new Check(at, expiry.lease.id()));
         // Only the leader works them off, and many leases end before their time.
-        if (looks.size() > 2 * leases.size() + OUTDATED_LOOKS_MAX) {
-            looks.removeIf(look -> timesOf(look) == null);
+        if (checks.size() > 2 * leases.size() + STALE_CHECKS_MAX) {
+            checks.removeIf(check -> expiryOf(check) == null);
         }
     }
 
     /// The lease to look at; null if the look is outdated.
-    private @Nullable Times timesOf(Look look) {
-        var times = leases.get(look.id());
-        return times != null && times.lookAt == look.at() ? times : null;
+    private @Nullable Expiry expiryOf(Check check) {
+        var expiry = leases.get(check.id());
+        return expiry != null && expiry.checkAt == check.at() ? expiry : null;
     }
 
     /// What the leader has to record now, with [CheckpointLeases]: leases whose time is over, and
@@ -140,40 +140,40 @@ public final class LeaseClock implements LeaseListener {
         }
         if (now >= checkpointAt) {
             checkpointAt = now + CHECKPOINT_MILLIS;
-            addOutdated(now);
+            queueCheckpoints(now);
         }
-        var due = over(now, max);
+        var due = expired(now, max);
         while (due.size() < max && !checkpoint.isEmpty()) {
             due.add(checkpoint.remove());
         }
         return due;
     }
 
-    private List<Remaining> over(long now, int max) {
-        var over = new ArrayList<Remaining>();
-        while (!looks.isEmpty() && looks.peek().at() <= now && over.size() < max) {
-            var times = timesOf(looks.remove());
-            if (times == null) {
+    private List<Remaining> expired(long now, int max) {
+        var expired = new ArrayList<Remaining>();
+        while (!checks.isEmpty() && checks.peek().at() <= now && expired.size() < max) {
+            var expiry = expiryOf(checks.remove());
+            if (expiry == null) {
                 continue;
             }
-            var lease = times.lease;
+            var lease = expiry.lease;
             var grace = Math.min(lease.ttlMillis() / 2, NEW_LEADER_GRACE_MILLIS);
-            var end = lease.hasEnded() ? now : Math.max(times.end, leaderSince + grace);
+            var end = lease.hasEnded() ? now : Math.max(expiry.end, leaderSince + grace);
             if (end > now) {
-                lookAt(times, end);
+                checkAt(expiry, end);
             } else {
-                over.add(new Remaining(lease.id(), lease.renewals(), 0));
-                lookAt(times, now + REPEAT_MILLIS);
+                expired.add(new Remaining(lease.id(), lease.renewals(), 0));
+                checkAt(expiry, now + RETRY_MILLIS);
             }
         }
-        return over;
+        return expired;
     }
 
     /// Finds the leases of which the store believes that they have much more time than they have.
-    private void addOutdated(long now) {
-        for (var times : leases.values()) {
-            var lease = times.lease;
-            var remaining = times.end - now;
+    private void queueCheckpoints(long now) {
+        for (var expiry : leases.values()) {
+            var lease = expiry.lease;
+            var remaining = expiry.end - now;
             if (remaining > 0 && lease.remainingMillis() - remaining >= CHECKPOINT_MILLIS) {
                 checkpoint.add(new Remaining(lease.id(), lease.renewals(), remaining));
             }
@@ -186,25 +186,25 @@ public final class LeaseClock implements LeaseListener {
     }
 
     /// Is there such a lease?
-    public boolean knows(long id) {
+    public boolean contains(long id) {
         return leases.containsKey(id);
     }
 
     /// The milliseconds that a lease has left, 0 if its time is over; empty if there is none.
     public OptionalLong remainingMillis(long id) {
-        var times = leases.get(id);
-        return times == null
+        var expiry = leases.get(id);
+        return expiry == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, times.end - clock.getAsLong()));
+                : OptionalLong.of(Math.max(0, expiry.end - clock.getAsLong()));
     }
 
     /// The ids of all leases, the first to end first. Takes long if there are many.
     public List<Long> ids() {
         return leases.values().stream()
-                .filter(times -> !times.lease.hasEnded())
-                .map(times -> new Look(times.end, times.lease.id()))
-                .sorted(Comparator.comparingLong(Look::at).thenComparingLong(Look::id))
-                .map(Look::id)
+                .filter(expiry -> !expiry.lease.hasEnded())
+                .map(expiry -> new Check(expiry.end, expiry.lease.id()))
+                .sorted(Comparator.comparingLong(Check::at).thenComparingLong(Check::id))
+                .map(Check::id)
                 .toList();
     }
 }

@@ -43,13 +43,13 @@ public final class LeaseCommands {
 
     public KvResult revoke(long id) {
         var lease = requireNonNull(leases.get(id));
-        new Ending().end(lease);
+        new Revocation().end(lease);
         var ttlMillis = leases.get(id) == null ? 0 : lease.ttlMillis();
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
     /// The ends of leases in one command, which share its limits.
-    private final class Ending {
+    private final class Revocation {
         private int keysLeft = endedKeysMax;
         private long bytesLeft = Lease.REVOKE_BYTES_MAX;
 
@@ -85,15 +85,15 @@ public final class LeaseCommands {
         return new LeaseResult(store.revision(), ttlMillis);
     }
 
-    public KvResult checkpoint(List<Remaining> times) {
-        var ending = new Ending();
-        for (var time : times) {
+    public KvResult checkpoint(List<Remaining> expiry) {
+        var revocation = new Revocation();
+        for (var time : expiry) {
             var lease = leases.get(time.id());
             if (lease == null || lease.renewals() != time.renewals()) {
                 continue;
             }
             if (time.millis() <= 0) {
-                ending.end(lease);
+                revocation.end(lease);
             } else if (!lease.hasEnded()) {
                 leases.set(lease.withRemaining(time.millis()));
             }

@@ -18,7 +18,7 @@ class LeaseClockTest {
 
     @BeforeEach
     void lead() {
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
     }
 
     @Test
@@ -27,11 +27,11 @@ class LeaseClockTest {
         clock.onTime(lease(2, 500));
 
         now = 499;
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
         now = 500;
-        assertThat(over()).containsExactly(new Remaining(2, 0, 0));
+        assertThat(expired()).containsExactly(new Remaining(2, 0, 0));
         now = 1_000;
-        assertThat(over()).containsExactly(new Remaining(1, 0, 0));
+        assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
     }
 
     @Test
@@ -42,24 +42,24 @@ class LeaseClockTest {
         clock.onTime(lease.renewed());
 
         now = 1_899;
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
         assertThat(clock.remainingMillis(1)).hasValue(1);
         now = 1_900;
-        assertThat(over()).containsExactly(new Remaining(1, 1, 0));
+        assertThat(expired()).containsExactly(new Remaining(1, 1, 0));
     }
 
     @Test
     void reportsALeaseAgainUntilItIsGone() {
         clock.onTime(lease(1, 1_000));
         now = 1_000;
-        assertThat(over()).hasSize(1);
-        assertThat(over()).isEmpty();
+        assertThat(expired()).hasSize(1);
+        assertThat(expired()).isEmpty();
 
         now = 3_000;
-        assertThat(over()).hasSize(1);
+        assertThat(expired()).hasSize(1);
         clock.onEnd(1);
         now = 9_000;
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
     }
 
     /// Its next keys can be deleted at once, also by a new leader.
@@ -67,7 +67,7 @@ class LeaseClockTest {
     void aLeaseThatHasEndedIsDueUntilItsKeysAreGone() {
         clock.onTime(lease(1, 1_000));
         now = 1_000;
-        assertThat(over()).hasSize(1);
+        assertThat(expired()).hasSize(1);
 
         clock.onTime(lease(1, 1_000).withRemaining(0));
 
@@ -111,7 +111,7 @@ class LeaseClockTest {
         clock.onTime(lease.withRemaining(20_000));
 
         now = 10_000;
-        assertThat(over()).hasSize(1);
+        assertThat(expired()).hasSize(1);
     }
 
     @Test
@@ -121,12 +121,12 @@ class LeaseClockTest {
         now = 300_000;
 
         var recorded = new Remaining(1, 0, 600_000);
-        assertThat(over()).containsExactlyInAnyOrder(recorded, new Remaining(2, 0, 500));
+        assertThat(expired()).containsExactlyInAnyOrder(recorded, new Remaining(2, 0, 500));
         clock.onTime(lease(1, 900_000).withRemaining(recorded.millis()));
         now = 599_999;
-        assertThat(over()).containsExactly(new Remaining(2, 0, 0));
+        assertThat(expired()).containsExactly(new Remaining(2, 0, 0));
         now = 600_000;
-        assertThat(over()).containsExactly(new Remaining(1, 0, 300_000));
+        assertThat(expired()).containsExactly(new Remaining(1, 0, 300_000));
     }
 
     @Test
@@ -135,12 +135,12 @@ class LeaseClockTest {
         clock.onRestored(List.of(lease(2, 2_000), lease(3, 1_500)));
 
         assertThat(clock.ids()).containsExactly(3L, 2L);
-        assertThat(clock.knows(1)).isFalse();
+        assertThat(clock.contains(1)).isFalse();
         now = 2_000;
-        assertThat(over()).hasSize(2);
+        assertThat(expired()).hasSize(2);
     }
 
-    private List<Remaining> over() {
+    private List<Remaining> expired() {
         return clock.due(TERM, ALL);
     }
 
