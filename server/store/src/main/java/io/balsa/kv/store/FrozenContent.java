@@ -23,17 +23,17 @@ record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthSt
     }
 
     @Override
-    public void pairs(Consumer<KeyValue> taker) {
-        keyValuesAt(compactedRevision(), taker);
+    public void keyValues(Consumer<KeyValue> consumer) {
+        keyValuesAt(compactedRevision(), consumer);
     }
 
     @Override
-    public void keyValuesAt(long revision, Consumer<KeyValue> taker) {
-        view.forEachAt(revision, taker);
+    public void keyValuesAt(long revision, Consumer<KeyValue> consumer) {
+        view.forEachAt(revision, consumer);
     }
 
     @Override
-    public void changes(Consumer<KeyValue> taker) {
-        log.forEach(Math.max(log.compactedRevision(), compactedRevision() + 1), taker);
+    public void changes(Consumer<KeyValue> consumer) {
+        log.forEach(Math.max(log.compactedRevision(), compactedRevision() + 1), consumer);
     }
 }

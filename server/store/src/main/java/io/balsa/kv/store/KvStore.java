@@ -93,14 +93,14 @@ public final class KvStore implements StateMachine<LazyResult> {
     public static final int REVOKE_KEYS_MAX = 10_000;
 
     /// Part of the format: must be the same on every member, forever.
-    private static final int REMEMBERED_WEIGHT = 8;
+    private static final int SESSION_READ_WEIGHT = 8;
 
     /// Change this number whenever the same state gets another digest.
     private static final int DIGEST_FORMAT = 6;
 
     /// About what a pair takes in memory beside its key and value. Part of the format: must be the
     /// same on every member, forever.
-    private static final long PAIR_BYTES = 130;
+    private static final long KEY_VALUE_BYTES = 130;
 
     private final MvccStore store;
     private final Sessions sessions;
@@ -123,8 +123,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// For tests: with another limit than [#REVOKE_KEYS_MAX].
-    public KvStore(SessionLimits sessionLimits, int endedKeysMax) {
-        this(sessionLimits, endedKeysMax, new MemoryStore(), VERSION);
+    public KvStore(SessionLimits sessionLimits, int revokeKeysMax) {
+        this(sessionLimits, revokeKeysMax, new MemoryStore(), VERSION);
     }
 
     /// Keeps the latest pairs in `latest`, which is empty and belongs to this store from now on.
@@ -139,13 +139,13 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     private KvStore(
             SessionLimits sessionLimits,
-            int endedKeysMax,
+            int revokeKeysMax,
             OrderedStore latest,
             int supportedVersion) {
         this.supportedVersion = supportedVersion;
         this.store = new MvccStore(latest);
         this.sessions = new Sessions(sessionLimits);
-        this.leaseCommands = new LeaseCommands(store.leases(), store, endedKeysMax);
+        this.leaseCommands = new LeaseCommands(store.leases(), store, revokeKeysMax);
     }
 
     /// Applies a command that [CommandFormat] encoded. Invalid bytes change nothing, and the answer
@@ -174,7 +174,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var bytes) -> setQuota(bytes);
-                    case RejectPuts(var isRejecting) -> refusePuts(isRejecting);
+                    case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
                             leaseCommands.grant(lease, ttlMillis, id.index());
@@ -194,7 +194,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     public @Nullable Problem problem(Principal principal, Command command) {
         return switch (command) {
             case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
-            case Execute execute when !hasRoomFor(execute) -> Problem.STORE_FULL;
+            case Execute execute when !hasCapacityFor(execute) -> Problem.STORE_FULL;
             case Execute execute -> execution(execute).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
@@ -202,7 +202,7 @@ public final class KvStore implements StateMachine<LazyResult> {
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
 
-            case ChangeAuth(var change) -> new AuthEdit(auth).carryOut(change);
+            case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Compact _, GrantLease _, RevokeLease _, RejectPuts _ -> null;
             case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
@@ -225,7 +225,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private LazyResult execute(String owner, Execute command) {
-        return sessions.answer(owner, command, revision(), () -> carryOut(command));
+        return sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
     }
 
     /// Sessions belong to a user by name. All anonymous clients are one owner.
@@ -233,9 +233,9 @@ public final class KvStore implements StateMachine<LazyResult> {
         return principal instanceof Principal.User(var name, _) ? name : "";
     }
 
-    private LazyResult carryOut(Execute command) {
+    private LazyResult executeNew(Execute command) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
-        if (problem != null || !hasRoomFor(command)) {
+        if (problem != null || !hasCapacityFor(command)) {
             return new Rejected(revision(), problem != null ? problem : Problem.STORE_FULL);
         }
         var outcome = execution(command).run(command.operation());
@@ -243,7 +243,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return outcome;
     }
 
-    private boolean hasRoomFor(Execute command) {
+    private boolean hasCapacityFor(Execute command) {
         return !isFull || !command.operation().mayPut();
     }
 
@@ -253,7 +253,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     /// The answer in a session is part of the state, so every member makes it, and pays for it.
     private static int readWeight(Execute command) {
-        return command.sessionSerial() == null ? 1 : REMEMBERED_WEIGHT;
+        return command.sessionSerial() == null ? 1 : SESSION_READ_WEIGHT;
     }
 
     private KvResult compact(long revision) {
@@ -273,7 +273,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new SettingResult(revision());
     }
 
-    private KvResult refusePuts(boolean isRejecting) {
+    private KvResult rejectPuts(boolean isRejecting) {
         rejectsPuts = isRejecting;
         return new SettingResult(revision());
     }
@@ -293,7 +293,7 @@ public final class KvStore implements StateMachine<LazyResult> {
 
     private KvResult changeAuth(AuthChange change) {
         var edit = new AuthEdit(auth);
-        var problem = edit.carryOut(change);
+        var problem = edit.apply(change);
         if (problem != null) {
             return new Rejected(revision(), problem);
         }
@@ -321,7 +321,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// The changes since the last stored snapshot, or null if a full snapshot is needed.
     @Override
     public @Nullable StateView delta() {
-        var changes = store.unstoredChanges();
+        var changes = store.deltaChanges();
         return changes == null ? null : new StateDelta(header(), changes, store.onView());
     }
 
@@ -370,7 +370,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         var revisions =
                 new Revisions(
                         content.revision(), compacted, compacted < 0 ? compacted : compacted + 1);
-        store.restore(revisions, content::pairs, content::changes)
+        store.restore(revisions, content::keyValues, content::changes)
                 .finish(revisions, content.leases());
         compareWithQuota();
     }
@@ -404,7 +404,7 @@ public final class KvStore implements StateMachine<LazyResult> {
             return QueryExecution.run(query, store.now(), limits);
         }
         var now = store.freeze();
-        return new LazyResult.Unmade(() -> QueryExecution.run(query, now, limits));
+        return new LazyResult.Deferred(() -> QueryExecution.run(query, now, limits));
     }
 
     /// The answer to a query on the present state, computed now.
@@ -499,7 +499,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// About how much memory the latest pairs take: equal on all members.
     public long sizeBytes() {
         var latest = store.latest();
-        return latest.bytes() + latest.size() * PAIR_BYTES;
+        return latest.bytes() + latest.size() * KEY_VALUE_BYTES;
     }
 
     /// The most that [#sizeBytes] may be; 0 for no limit.
@@ -534,7 +534,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     public Extent extent(KeyRange keys) {
         var count = store.latest().count(keys);
         var bytes = store.latest().bytes(keys);
-        return new Extent(count, bytes, bytes + count * PAIR_BYTES);
+        return new Extent(count, bytes, bytes + count * KEY_VALUE_BYTES);
     }
 
     /// How much a store contains.

@@ -24,13 +24,13 @@ public interface StoreContent {
     /// The users and roles.
     AuthState auth() throws IOException;
 
-    /// Passes the pairs at the compacted revision to `taker`, in any order.
-    void pairs(Consumer<KeyValue> taker) throws IOException;
+    /// Passes the pairs at the compacted revision to `consumer`, in any order.
+    void keyValues(Consumer<KeyValue> consumer) throws IOException;
 
-    /// Passes the pair after each later change to `taker`, in the order of the changes. A deleted
-    /// key has version 0.
-    void changes(Consumer<KeyValue> taker) throws IOException;
+    /// Passes the pair after each later change to `consumer`, in the order of the changes. A
+    /// deleted key has version 0.
+    void changes(Consumer<KeyValue> consumer) throws IOException;
 
-    /// Passes the pairs at a revision that can be read to `taker`, in any order.
-    void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException;
+    /// Passes the pairs at a revision that can be read to `consumer`, in any order.
+    void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException;
 }

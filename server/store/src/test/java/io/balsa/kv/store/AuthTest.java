@@ -97,7 +97,7 @@ class AuthTest {
         return result instanceof Rejected(_, var problem) ? problem : null;
     }
 
-    private @Nullable Problem asks(String user, Operation operation) {
+    private @Nullable Problem request(String user, Operation operation) {
         return problem(
                 operation.isReadOnly()
                         ? store.store.authorization().check(new Principal.User(user), operation)
@@ -129,13 +129,13 @@ class AuthTest {
         "swap, b, '', yes", "delete, b, d, yes", "delete, b, e, no", "take, b, d, yes",
     })
     void aUserMayDoWhatAllOfHisPermissionsTogetherCover(
-            String kind, String key, String end, String answer) {
+            String kind, String key, String end, String permitted) {
         var operation = operation(kind, key, end);
-        var expected = answer.equals("yes") ? null : Problem.PERMISSION_DENIED;
+        var expected = permitted.equals("yes") ? null : Problem.PERMISSION_DENIED;
 
-        assertThat(asks("ann", operation)).isEqualTo(expected);
-        assertThat(asks("bob", operation)).isEqualTo(Problem.PERMISSION_DENIED);
-        assertThat(asks("root", operation)).isNull();
+        assertThat(request("ann", operation)).isEqualTo(expected);
+        assertThat(request("bob", operation)).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("root", operation)).isNull();
     }
 
     /// Otherwise a transaction would show what its user may not read.
@@ -144,15 +144,15 @@ class AuthTest {
         var allowed = operation("put", "b", "");
         for (var denied : List.of(operation("put", "x", ""), operation("read", "x", ""))) {
             var inner = new Txn(List.of(), List.of(), List.of(denied));
-            assertThat(asks("ann", new Txn(List.of(), List.of(allowed, denied), List.of())))
+            assertThat(request("ann", new Txn(List.of(), List.of(allowed, denied), List.of())))
                     .isEqualTo(Problem.PERMISSION_DENIED);
-            assertThat(asks("ann", new Txn(List.of(), List.of(allowed, inner), List.of())))
+            assertThat(request("ann", new Txn(List.of(), List.of(allowed, inner), List.of())))
                     .isEqualTo(Problem.PERMISSION_DENIED);
         }
         var compare = Compare.absent(Bytes.of("x"));
-        assertThat(asks("ann", new Txn(List.of(compare), List.of(allowed), List.of())))
+        assertThat(request("ann", new Txn(List.of(compare), List.of(allowed), List.of())))
                 .isEqualTo(Problem.PERMISSION_DENIED);
-        assertThat(asks("ann", new Txn(List.of(), List.of(allowed), List.of()))).isNull();
+        assertThat(request("ann", new Txn(List.of(), List.of(allowed), List.of()))).isNull();
     }
 
     @Test
@@ -161,10 +161,10 @@ class AuthTest {
         change(new GrantPermission("writer", new Permission(Access.WRITE, range("x", ""))));
         change(new GrantRole("bob", "writer"));
 
-        assertThat(asks("bob", operation("put", "x", ""))).isNull();
-        assertThat(asks("bob", operation("swap", "x", ""))).isEqualTo(Problem.PERMISSION_DENIED);
-        assertThat(asks("bob", operation("take", "x", ""))).isEqualTo(Problem.PERMISSION_DENIED);
-        assertThat(asks("bob", operation("delete", "x", ""))).isNull();
+        assertThat(request("bob", operation("put", "x", ""))).isNull();
+        assertThat(request("bob", operation("swap", "x", ""))).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("bob", operation("take", "x", ""))).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("bob", operation("delete", "x", ""))).isNull();
     }
 
     @Test
@@ -177,15 +177,15 @@ class AuthTest {
                                                 new GrantLease(7, 1_000)))))
                 .isNull();
         var foreign = new Put(Bytes.of("x"), Bytes.of("v"), 7L, false);
-        assertThat(asks("root", foreign)).isNull();
+        assertThat(request("root", foreign)).isNull();
 
         var own = new Put(Bytes.of("b"), Bytes.of("v"), 7L, false);
-        assertThat(asks("ann", own)).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("ann", own)).isEqualTo(Problem.PERMISSION_DENIED);
         assertThat(problem(apply(new OnBehalfOf(new Principal.User("ann"), new RevokeLease(7)))))
                 .isEqualTo(Problem.PERMISSION_DENIED);
 
-        assertThat(asks("root", operation("delete", "x", ""))).isNull();
-        assertThat(asks("ann", own)).isNull();
+        assertThat(request("root", operation("delete", "x", ""))).isNull();
+        assertThat(request("ann", own)).isNull();
         assertThat(problem(apply(new OnBehalfOf(new Principal.User("ann"), new RevokeLease(7)))))
                 .isNull();
     }
@@ -215,18 +215,18 @@ class AuthTest {
     void permissionsEndWithTheirRoleOrTheirUser() {
         var read = operation("read", "a", "");
         change(new RevokePermission("some", range("a", "c")));
-        assertThat(asks("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
         grant(Access.READ_WRITE, "a", "c");
-        assertThat(asks("ann", read)).isNull();
+        assertThat(request("ann", read)).isNull();
         change(new RevokeRole("ann", "some"));
-        assertThat(asks("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
         change(new GrantRole("ann", "some"));
         change(new DeleteRole("some"));
         assertThat(requireNonNull(store.store.auth().users().get("ann")).roles()).isEmpty();
         change(new GrantRole("ann", "root"));
-        assertThat(asks("ann", read)).isNull();
+        assertThat(request("ann", read)).isNull();
         change(new DeleteUser("ann"));
-        assertThat(asks("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
+        assertThat(request("ann", read)).isEqualTo(Problem.PERMISSION_DENIED);
     }
 
     @Test

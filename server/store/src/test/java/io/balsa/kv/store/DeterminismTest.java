@@ -77,9 +77,9 @@ class DeterminismTest {
         var one = new MemoryStore();
         var other = new MemoryStore();
         for (var i = 0; i < 2_000; i++) {
-            var pair = KeyValue.created(Bytes.of("key-" + i), Bytes.of("value"), i, 0, 0);
-            one.put(pair);
-            other.put(pair.overwritten(Bytes.of("detour"), i + 1, 0, 0));
+            var keyValue = KeyValue.created(Bytes.of("key-" + i), Bytes.of("value"), i, 0, 0);
+            one.put(keyValue);
+            other.put(keyValue.overwritten(Bytes.of("detour"), i + 1, 0, 0));
             other.put(KeyValue.created(Bytes.of("detour-" + i), Bytes.EMPTY, i, 0, 0));
         }
         for (var i = 1_999; i >= 0; i--) {

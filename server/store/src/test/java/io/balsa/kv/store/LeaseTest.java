@@ -46,9 +46,9 @@ class LeaseTest {
         put("a", 7L);
         log.put("other", "value");
 
-        var answer = apply(new RevokeLease(7));
+        var response = apply(new RevokeLease(7));
 
-        assertThat(answer).isEqualTo(new LeaseResult(5, List.of(0L)));
+        assertThat(response).isEqualTo(new LeaseResult(5, List.of(0L)));
         assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo("other");
         var changes = store.changes().since(5, 10);
         assertThat(changes).hasSize(1);
@@ -189,22 +189,22 @@ class LeaseTest {
     @Test
     void tellsItsListenerOfEveryChange() {
         apply(new GrantLease(1, TTL));
-        var told = new ArrayList<String>();
+        var events = new ArrayList<String>();
         store.listenToLeases(
                 new LeaseListener() {
                     @Override
                     public void onRestored(Collection<Lease> leases) {
-                        told.add("restored " + leases.stream().map(Lease::id).toList());
+                        events.add("restored " + leases.stream().map(Lease::id).toList());
                     }
 
                     @Override
-                    public void onTime(Lease lease) {
-                        told.add("time " + lease.id() + " " + lease.remainingMillis());
+                    public void onUpdated(Lease lease) {
+                        events.add("time " + lease.id() + " " + lease.remainingMillis());
                     }
 
                     @Override
-                    public void onEnd(long id) {
-                        told.add("end " + id);
+                    public void onRemoved(long id) {
+                        events.add("end " + id);
                     }
                 });
 
@@ -212,7 +212,7 @@ class LeaseTest {
         apply(new RenewLeases(List.of(1L, 9L)));
         apply(new RevokeLease(2));
 
-        assertThat(told).containsExactly("restored [1]", "time 2 5", "time 1 " + TTL, "end 2");
+        assertThat(events).containsExactly("restored [1]", "time 2 5", "time 1 " + TTL, "end 2");
     }
 
     /// One command must not delay all others for long.

@@ -71,8 +71,8 @@ public final class LoggedStore {
     }
 
     @Nullable KeyValue get(String key) {
-        var pairs = read(RangeQuery.of(KeyRange.of(Bytes.of(key)))).pairs();
-        return pairs.isEmpty() ? null : pairs.getFirst();
+        var keyValues = read(RangeQuery.of(KeyRange.of(Bytes.of(key)))).keyValues();
+        return keyValues.isEmpty() ? null : keyValues.getFirst();
     }
 
     /// The keys that a query answers with, as text with blanks between.
@@ -81,6 +81,7 @@ public final class LoggedStore {
     }
 
     static String keys(RangeResult result) {
-        return String.join(" ", result.pairs().stream().map(pair -> pair.key().text()).toList());
+        return String.join(
+                " ", result.keyValues().stream().map(keyValue -> keyValue.key().text()).toList());
     }
 }

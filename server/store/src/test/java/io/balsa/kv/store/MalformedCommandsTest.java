@@ -27,12 +27,12 @@ class MalformedCommandsTest {
 
     @Test
     void nothingAtAllIsMalformed() {
-        assertRefused(new byte[0], Problem.MALFORMED_COMMAND);
+        assertRejected(new byte[0], Problem.MALFORMED_COMMAND);
     }
 
     @Test
     void aCommandFromTheFutureIsCalledUnknown() {
-        assertRefused(new byte[] {3, 1, 1, 1}, Problem.UNKNOWN_FORMAT);
+        assertRejected(new byte[] {3, 1, 1, 1}, Problem.UNKNOWN_FORMAT);
     }
 
     @Test
@@ -40,7 +40,7 @@ class MalformedCommandsTest {
         for (var seed = 0; seed < 500; seed++) {
             var whole = encoded(seed);
             for (var size = 1; size < whole.length; size++) {
-                assertRefused(Arrays.copyOf(whole, size), Problem.MALFORMED_COMMAND);
+                assertRejected(Arrays.copyOf(whole, size), Problem.MALFORMED_COMMAND);
             }
             apply(whole);
         }
@@ -110,17 +110,17 @@ class MalformedCommandsTest {
             bytes[i + 2] = 3; // a transaction
         }
 
-        assertRefused(bytes, Problem.MALFORMED_COMMAND);
+        assertRejected(bytes, Problem.MALFORMED_COMMAND);
     }
 
     @Test
     void aCountThatPromisesMoreThanThereIsIsRefused() {
-        assertRefused(
+        assertRejected(
                 new byte[] {2, 3, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1},
                 Problem.MALFORMED_COMMAND);
     }
 
-    private void assertRefused(byte[] bytes, Problem problem) {
+    private void assertRejected(byte[] bytes, Problem problem) {
         var before = store.store.digest();
 
         assertThat(apply(bytes)).isEqualTo(new Rejected(store.store.revision(), problem));
@@ -128,13 +128,13 @@ class MalformedCommandsTest {
     }
 
     private KvResult apply(byte[] bytes) {
-        return isOfNewerGroup(bytes)
+        return raisesToUnsupportedVersion(bytes)
                 ? new Rejected(store.store.revision(), Problem.UNKNOWN_FORMAT)
                 : store.apply(ByteBuffer.wrap(bytes));
     }
 
     /// The only command that must stop a member: see [ClusterVersionTest].
-    private static boolean isOfNewerGroup(byte[] bytes) {
+    private static boolean raisesToUnsupportedVersion(byte[] bytes) {
         try {
             var command = CommandReader.read(ByteBuffer.wrap(bytes));
             var wanted = command instanceof OnBehalfOf(_, var byUser) ? byUser : command;

@@ -54,15 +54,15 @@ import java.util.stream.Stream;
 final class Model {
     /// @param value null for a delete
     private record Write(
-            long revision, int place, String key, @Nullable String value, long lease) {}
+            long revision, int subRevision, String key, @Nullable String value, long lease) {}
 
     /// A problem that the operation runs into half-way.
-    private static final class Refusal extends RuntimeException {
+    private static final class Rejection extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         final Problem problem;
 
-        Refusal(Problem problem) {
+        Rejection(Problem problem) {
             this.problem = problem;
         }
     }
@@ -87,12 +87,12 @@ final class Model {
         succeeds.clear();
         choose(operation);
         try {
-            refuseMissingKeys(operation);
+            rejectMissingKeys(operation);
             return runChosen(operation);
-        } catch (Refusal refusal) {
+        } catch (Rejection rejection) {
             writes = writesBefore;
             revision = before;
-            return new Rejected(revision, refusal.problem);
+            return new Rejected(revision, rejection.problem);
         }
     }
 
@@ -139,8 +139,8 @@ final class Model {
     }
 
     private void write(String key, @Nullable String value, long lease) {
-        var place = writes.stream().filter(write -> write.revision() == revision).count();
-        writes.add(new Write(revision, (int) place, key, value, lease));
+        var subRevision = writes.stream().filter(write -> write.revision() == revision).count();
+        writes.add(new Write(revision, (int) subRevision, key, value, lease));
     }
 
     private long ttl(long lease) {
@@ -159,11 +159,14 @@ final class Model {
     }
 
     private void revoke(long lease) {
-        var gone = pairs(KeyRange.ALL).stream().filter(pair -> pair.lease() == lease).toList();
+        var gone =
+                keyValues(KeyRange.ALL).stream()
+                        .filter(keyValue -> keyValue.lease() == lease)
+                        .toList();
         if (!gone.isEmpty()) {
             revision++;
         }
-        gone.forEach(pair -> write(text(pair.key()), null, 0));
+        gone.forEach(keyValue -> write(text(keyValue.key()), null, 0));
         leases.remove(lease);
     }
 
@@ -196,25 +199,25 @@ final class Model {
     }
 
     /// Puts that lack their key or their lease are noticed before reads of a wrong revision.
-    private void refuseMissingKeys(Operation operation) {
+    private void rejectMissingKeys(Operation operation) {
         switch (operation) {
             case Put(var key, var value, var lease, _) -> {
                 var lacksLease = lease != null && lease != 0 && !leases.containsKey(lease);
                 var lacksKey =
-                        (value == null || lease == null) && pair(text(key), revision) == null;
+                        (value == null || lease == null) && keyValue(text(key), revision) == null;
                 if (lacksLease || lacksKey) {
                     var isKey = lacksKey && (!lacksLease || !succeeds.isEmpty());
-                    throw new Refusal(isKey ? Problem.KEY_NOT_FOUND : Problem.LEASE_NOT_FOUND);
+                    throw new Rejection(isKey ? Problem.KEY_NOT_FOUND : Problem.LEASE_NOT_FOUND);
                 }
             }
-            case Txn txn -> chosen(txn).forEach(this::refuseMissingKeys);
+            case Txn txn -> chosen(txn).forEach(this::rejectMissingKeys);
             default -> {}
         }
     }
 
     private PutResult put(Put put) {
         var key = text(put.key());
-        var old = pair(key, revision);
+        var old = keyValue(key, revision);
         var value = put.value() != null ? put.value() : requireNonNull(old).value();
         revision = before + 1;
         var lease = put.lease() != null ? put.lease() : requireNonNull(old).lease();
@@ -223,28 +226,28 @@ final class Model {
     }
 
     private DeleteResult delete(DeleteRange delete) {
-        var gone = pairs(delete.keys());
+        var gone = keyValues(delete.keys());
         if (!gone.isEmpty()) {
             revision = before + 1;
         }
-        gone.forEach(pair -> write(text(pair.key()), null, 0));
+        gone.forEach(keyValue -> write(text(keyValue.key()), null, 0));
         return new DeleteResult(revision, gone.size(), delete.previous() ? gone : List.of());
     }
 
     private RangeResult range(RangeQuery query) {
         if (query.revision() > before) {
-            throw new Refusal(Problem.FUTURE_REVISION);
+            throw new Rejection(Problem.FUTURE_REVISION);
         }
         var isAlone = succeeds.isEmpty();
         if (query.revision() < compacted
                 && (isAlone ? query.revision() > 0 : query.revision() != 0)) {
-            throw new Refusal(Problem.COMPACTED);
+            throw new Rejection(Problem.COMPACTED);
         }
-        var all = pairs(query.keys(), query.revision() > 0 ? query.revision() : revision);
+        var all = keyValues(query.keys(), query.revision() > 0 ? query.revision() : revision);
         if (query.projection() == Projection.COUNT) {
             return new RangeResult(revision, List.of(), false, all.size());
         }
-        var some = all.stream().filter(pair -> passes(query, pair)).toList();
+        var some = all.stream().filter(keyValue -> passes(query, keyValue)).toList();
         var filtered = !query.filter().equals(RangeQuery.RevisionFilter.NONE);
         if (query.limit() > 0 && query.sort().order() == Order.NONE && !filtered) {
             some = some.stream().limit(query.limit() + 1).toList();
@@ -258,21 +261,21 @@ final class Model {
         return new RangeResult(revision, page, more, all.size());
     }
 
-    private static boolean passes(RangeQuery query, KeyValue pair) {
+    private static boolean passes(RangeQuery query, KeyValue keyValue) {
         var mod = query.filter().mod();
         var create = query.filter().create();
-        return !(mod.min() != 0 && pair.modRevision() < mod.min())
-                && !(mod.max() != 0 && pair.modRevision() > mod.max())
-                && !(create.min() != 0 && pair.createRevision() < create.min())
-                && !(create.max() != 0 && pair.createRevision() > create.max());
+        return !(mod.min() != 0 && keyValue.modRevision() < mod.min())
+                && !(mod.max() != 0 && keyValue.modRevision() > mod.max())
+                && !(create.min() != 0 && keyValue.createRevision() < create.min())
+                && !(create.max() != 0 && keyValue.createRevision() > create.max());
     }
 
     private static Comparator<KeyValue> order(RangeQuery query) {
-        Comparator<KeyValue> byKey = Comparator.comparing(pair -> text(pair.key()));
+        Comparator<KeyValue> byKey = Comparator.comparing(keyValue -> text(keyValue.key()));
         Comparator<KeyValue> order =
                 switch (query.sort().by()) {
                     case KEY -> byKey;
-                    case VALUE -> Comparator.comparing(pair -> text(pair.value()));
+                    case VALUE -> Comparator.comparing(keyValue -> text(keyValue.value()));
                     case VERSION -> Comparator.comparingLong(KeyValue::version);
                     case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
                     case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
@@ -282,25 +285,27 @@ final class Model {
     }
 
     private boolean holds(Compare compare) {
-        var pairs = pairs(compare.keys());
-        if (pairs.isEmpty()) {
+        var keyValues = keyValues(compare.keys());
+        if (keyValues.isEmpty()) {
             return compare instanceof Compare.OfNumber number
                     && related(Long.compare(0, number.operand()), number.relation());
         }
-        return pairs.stream().allMatch(pair -> holds(compare, pair));
+        return keyValues.stream().allMatch(keyValue -> holds(compare, keyValue));
     }
 
-    private static boolean holds(Compare compare, KeyValue pair) {
+    private static boolean holds(Compare compare, KeyValue keyValue) {
         return switch (compare) {
             case Compare.OfValue value ->
-                    related(text(pair.value()).compareTo(text(value.operand())), value.relation());
+                    related(
+                            text(keyValue.value()).compareTo(text(value.operand())),
+                            value.relation());
             case Compare.OfNumber number -> {
                 var has =
                         switch (number.attribute()) {
-                            case VERSION -> pair.version();
-                            case CREATE_REVISION -> pair.createRevision();
-                            case MOD_REVISION -> pair.modRevision();
-                            case LEASE -> pair.lease();
+                            case VERSION -> keyValue.version();
+                            case CREATE_REVISION -> keyValue.createRevision();
+                            case MOD_REVISION -> keyValue.modRevision();
+                            case LEASE -> keyValue.lease();
                         };
                 yield related(Long.compare(has, number.operand()), number.relation());
             }
@@ -316,18 +321,18 @@ final class Model {
         };
     }
 
-    private List<KeyValue> pairs(KeyRange keys) {
-        return pairs(keys, revision);
+    private List<KeyValue> keyValues(KeyRange keys) {
+        return keyValues(keys, revision);
     }
 
     /// Every pair in a range, by replaying the writes to each key that was ever written.
-    private List<KeyValue> pairs(KeyRange keys, long at) {
+    private List<KeyValue> keyValues(KeyRange keys, long at) {
         return writes.stream()
                 .map(Write::key)
                 .distinct()
                 .sorted()
                 .filter(key -> isIn(key, text(keys.key()), text(keys.end())))
-                .flatMap(key -> Stream.ofNullable(pair(key, at)))
+                .flatMap(key -> Stream.ofNullable(keyValue(key, at)))
                 .toList();
     }
 
@@ -338,24 +343,26 @@ final class Model {
         return key.compareTo(from) >= 0 && (end.equals("\0") || key.compareTo(end) < 0);
     }
 
-    private @Nullable KeyValue pair(String key, long at) {
-        @Nullable KeyValue pair = null;
+    private @Nullable KeyValue keyValue(String key, long at) {
+        @Nullable KeyValue keyValue = null;
         for (var write : writes) {
             if (write.key().equals(key) && write.revision() <= at) {
-                pair =
+                keyValue =
                         write.value() == null
                                 ? null
                                 : new KeyValue(
                                         bytes(key),
                                         bytes(write.value()),
-                                        pair == null ? write.revision() : pair.createRevision(),
+                                        keyValue == null
+                                                ? write.revision()
+                                                : keyValue.createRevision(),
                                         write.revision(),
-                                        pair == null ? 1 : pair.version() + 1,
+                                        keyValue == null ? 1 : keyValue.version() + 1,
                                         write.lease(),
-                                        write.place());
+                                        write.subRevision());
             }
         }
-        return pair;
+        return keyValue;
     }
 
     private static String text(Bytes bytes) {

@@ -22,7 +22,7 @@ final class ModelRules {
         if (keys(operation).anyMatch(Bytes::isEmpty)) {
             return Problem.KEY_NOT_PROVIDED;
         }
-        return ways(operation).stream().anyMatch(ModelRules::clashes)
+        return paths(operation).stream().anyMatch(ModelRules::conflicts)
                 ? Problem.DUPLICATE_KEY
                 : null;
     }
@@ -41,19 +41,19 @@ final class ModelRules {
     }
 
     /// Every series of simple operations that an operation can come to.
-    private static List<List<Operation>> ways(Operation operation) {
+    private static List<List<Operation>> paths(Operation operation) {
         if (!(operation instanceof Txn txn)) {
             return List.of(List.of(operation));
         }
-        var ways = new ArrayList<List<Operation>>();
+        var paths = new ArrayList<List<Operation>>();
         for (var branch : List.of(txn.success(), txn.failure())) {
             List<List<Operation>> through = List.of(List.of());
             for (var each : branch) {
-                through = product(through, ways(each));
+                through = product(through, paths(each));
             }
-            ways.addAll(through);
+            paths.addAll(through);
         }
-        return ways;
+        return paths;
     }
 
     private static List<List<Operation>> product(
@@ -65,10 +65,10 @@ final class ModelRules {
                 .toList();
     }
 
-    private static boolean clashes(List<Operation> way) {
-        var puts = way.stream().filter(Put.class::isInstance).map(Put.class::cast).toList();
+    private static boolean conflicts(List<Operation> path) {
+        var puts = path.stream().filter(Put.class::isInstance).map(Put.class::cast).toList();
         var deletes =
-                way.stream().filter(DeleteRange.class::isInstance).map(DeleteRange.class::cast);
+                path.stream().filter(DeleteRange.class::isInstance).map(DeleteRange.class::cast);
         return puts.stream().map(Put::key).distinct().count() < puts.size()
                 || deletes.anyMatch(
                         delete -> puts.stream().anyMatch(put -> delete.keys().contains(put.key())));

@@ -73,7 +73,7 @@ class RangeTest {
         store.apply(new Operation.Put(high, Bytes.EMPTY, false));
         store.apply(new Operation.Put(low, Bytes.EMPTY, false));
 
-        assertThat(store.read(RangeQuery.of(KeyRange.from(low))).pairs())
+        assertThat(store.read(RangeQuery.of(KeyRange.from(low))).keyValues())
                 .extracting(KeyValue::key)
                 .containsExactly(low, high);
     }
@@ -109,7 +109,7 @@ class RangeTest {
     void keysAloneComeWithEverythingButTheValue() {
         var result = store.read(range("a", "").projected(Projection.KEYS));
 
-        assertThat(result.pairs())
+        assertThat(result.keyValues())
                 .containsExactly(new KeyValue(Bytes.of("a"), Bytes.EMPTY, 3, 7, 3));
     }
 

@@ -113,10 +113,10 @@ class RequestValidationTest {
 
     @Test
     void transactionsNestToALimit() {
-        var roomy = new RequestValidation(KvLimits.DEFAULT);
+        var lenient = new RequestValidation(KvLimits.DEFAULT);
 
-        assertThat(roomy.problem(nested(Txn.DEPTH_MAX), null)).isEmpty();
-        assertThat(roomy.problem(nested(Txn.DEPTH_MAX + 1), null)).contains(Problem.TOO_DEEP);
+        assertThat(lenient.problem(nested(Txn.DEPTH_MAX), null)).isEmpty();
+        assertThat(lenient.problem(nested(Txn.DEPTH_MAX + 1), null)).contains(Problem.TOO_DEEP);
     }
 
     @Test

@@ -22,23 +22,23 @@ import java.util.stream.LongStream;
 
 /// The same with the pairs in RocksDB.
 class RocksModelTest extends ModelTest {
-    @TempDir private static @Nullable Path folder;
-    private static @Nullable RocksStore pairs;
+    @TempDir private static @Nullable Path directory;
+    private static @Nullable RocksStore keyValues;
 
     @BeforeAll
     static void open() throws IOException {
-        pairs = RocksStore.create(requireNonNull(folder).resolve("pairs"), true);
+        keyValues = RocksStore.create(requireNonNull(directory).resolve("pairs"), true);
     }
 
     @AfterAll
     static void close() {
-        requireNonNull(pairs).close();
+        requireNonNull(keyValues).close();
     }
 
     @Override
     LoggedStore create() {
-        requireNonNull(pairs).clear();
-        return new LoggedStore(new KvStore(pairs));
+        requireNonNull(keyValues).clear();
+        return new LoggedStore(new KvStore(keyValues));
     }
 
     /// Fewer, because these are slower.

@@ -39,7 +39,7 @@ class TxnTest {
 
         assertThat(result.succeeded()).isTrue();
         assertThat(result.results()).containsExactly(new PutResult(4, null));
-        assertThat(store.get("a")).isEqualTo(pair("a", "new", 2, 4, 2));
+        assertThat(store.get("a")).isEqualTo(keyValue("a", "new", 2, 4, 2));
     }
 
     @Test
@@ -49,7 +49,8 @@ class TxnTest {
         assertThat(result.succeeded()).isFalse();
         assertThat(result.revision()).isEqualTo(3);
         assertThat(result.results())
-                .containsExactly(new RangeResult(3, List.of(pair("a", "1", 2, 2, 1)), false, 1));
+                .containsExactly(
+                        new RangeResult(3, List.of(keyValue("a", "1", 2, 2, 1)), false, 1));
     }
 
     @Test
@@ -85,7 +86,7 @@ class TxnTest {
         assertThat(result.revision()).isEqualTo(4);
         assertThat(result.results()).extracting(KvResult::revision).containsExactly(4L, 4L, 4L);
         assertThat(store.store.revision()).isEqualTo(4);
-        assertThat(store.get("c")).isEqualTo(at(2, pair("c", "4", 4, 4, 1)));
+        assertThat(store.get("c")).isEqualTo(at(2, keyValue("c", "4", 4, 4, 1)));
     }
 
     @Test
@@ -119,7 +120,7 @@ class TxnTest {
         var command = txn(put("a", "3"), new Put(Bytes.of("missing"), null, false));
 
         assertThat(store.apply(command)).isEqualTo(new Rejected(3, Problem.KEY_NOT_FOUND));
-        assertThat(store.get("a")).isEqualTo(pair("a", "1", 2, 2, 1));
+        assertThat(store.get("a")).isEqualTo(keyValue("a", "1", 2, 2, 1));
         assertThat(store.store.revision()).isEqualTo(3);
     }
 
@@ -128,7 +129,7 @@ class TxnTest {
         var command = txn(put("a", "3"), RangeQuery.of(KeyRange.ALL).at(77));
 
         assertThat(store.apply(command)).isEqualTo(new Rejected(3, Problem.FUTURE_REVISION));
-        assertThat(store.get("a")).isEqualTo(pair("a", "1", 2, 2, 1));
+        assertThat(store.get("a")).isEqualTo(keyValue("a", "1", 2, 2, 1));
     }
 
     @Test
@@ -137,9 +138,9 @@ class TxnTest {
 
         var result = (TxnResult) store.apply(txn(put("a", "3"), before));
 
-        assertThat(((RangeResult) result.results().getLast()).pairs())
-                .containsExactly(pair("a", "1", 2, 2, 1));
-        assertThat(store.get("a")).isEqualTo(pair("a", "3", 2, 4, 2));
+        assertThat(((RangeResult) result.results().getLast()).keyValues())
+                .containsExactly(keyValue("a", "1", 2, 2, 1));
+        assertThat(store.get("a")).isEqualTo(keyValue("a", "3", 2, 4, 2));
     }
 
     @Test
@@ -171,7 +172,7 @@ class TxnTest {
 
         var result = run(put("a", "9"), inner);
 
-        assertThat(store.get("b")).isEqualTo(at(1, pair("b", "a was 1", 3, 4, 2)));
+        assertThat(store.get("b")).isEqualTo(at(1, keyValue("b", "a was 1", 3, 4, 2)));
         assertThat(result.results().get(1))
                 .isEqualTo(new TxnResult(4, true, List.of(new PutResult(4, null))));
     }
@@ -193,7 +194,10 @@ class TxnTest {
                                 true,
                                 List.of(
                                         new RangeResult(
-                                                3, List.of(pair("a", "1", 2, 2, 1)), false, 1))));
+                                                3,
+                                                List.of(keyValue("a", "1", 2, 2, 1)),
+                                                false,
+                                                1))));
     }
 
     private TxnResult compareAndSet(Compare... compares) {
@@ -221,18 +225,19 @@ class TxnTest {
         return result instanceof RangeResult range ? LoggedStore.keys(range) : "";
     }
 
-    private static KeyValue pair(String key, String value, long create, long mod, long version) {
+    private static KeyValue keyValue(
+            String key, String value, long create, long mod, long version) {
         return new KeyValue(Bytes.of(key), Bytes.of(value), create, mod, version);
     }
 
-    private static KeyValue at(int place, KeyValue pair) {
+    private static KeyValue at(int subRevision, KeyValue keyValue) {
         return new KeyValue(
-                pair.key(),
-                pair.value(),
-                pair.createRevision(),
-                pair.modRevision(),
-                pair.version(),
-                pair.lease(),
-                place);
+                keyValue.key(),
+                keyValue.value(),
+                keyValue.createRevision(),
+                keyValue.modRevision(),
+                keyValue.version(),
+                keyValue.lease(),
+                subRevision);
     }
 }

@@ -52,36 +52,36 @@ class WorkLimitsTest {
 
     @Test
     void membersComeToTheSameWhoeverMakesTheAnswerAndWhenever() {
-        var unmade = 0;
-        var refused = 0;
+        var deferred = 0;
+        var rejected = 0;
         for (var seed = 0; seed < 100; seed++) {
             var random = new RandomCommands(seed);
             var limits = new WorkLimits(1 + seed * 100L, 1 + seed * 5_000L);
-            var asked = filled();
-            var askedLater = filled();
-            var notAsked = filled();
-            var answers = new ArrayList<KvResult>();
+            var eager = filled();
+            var lazy = filled();
+            var unevaluated = filled();
+            var responses = new ArrayList<KvResult>();
             var later = new ArrayList<LazyResult>();
             for (var i = 0; i < 8; i++) {
                 var sessionSerial = sessionSerial(random);
                 var command = CommandFormat.encode(txn(random), sessionSerial, limits);
-                var before = asked.digest();
-                answers.add(apply(asked, command.duplicate()).result());
-                later.add(apply(askedLater, command.duplicate()));
-                apply(notAsked, command);
+                var before = eager.digest();
+                responses.add(apply(eager, command.duplicate()).result());
+                later.add(apply(lazy, command.duplicate()));
+                apply(unevaluated, command);
 
-                assertThat(notAsked.digest()).as("seed %d", seed).isEqualTo(asked.digest());
-                assertThat(askedLater.digest()).isEqualTo(asked.digest());
-                unmade += later.getLast() instanceof KvResult ? 0 : 1;
-                if (isOverLimit(answers.getLast())) {
-                    refused++;
-                    assertThat(sessionSerial != null || asked.digest() == before).isTrue();
+                assertThat(unevaluated.digest()).as("seed %d", seed).isEqualTo(eager.digest());
+                assertThat(lazy.digest()).isEqualTo(eager.digest());
+                deferred += later.getLast() instanceof KvResult ? 0 : 1;
+                if (isOverLimit(responses.getLast())) {
+                    rejected++;
+                    assertThat(sessionSerial != null || eager.digest() == before).isTrue();
                 }
             }
-            assertThat(later.stream().map(LazyResult::result)).isEqualTo(answers);
+            assertThat(later.stream().map(LazyResult::result)).isEqualTo(responses);
         }
-        assertThat(unmade).as("long answers").isGreaterThan(50);
-        assertThat(refused).as("commands over a limit").isGreaterThan(50);
+        assertThat(deferred).as("long answers").isGreaterThan(50);
+        assertThat(rejected).as("commands over a limit").isGreaterThan(50);
     }
 
     /// Also where the transaction itself makes it an earlier state.
@@ -106,8 +106,8 @@ class WorkLimitsTest {
 
         assertThat(store.read(query, WorkLimits.DEFAULT)).isInstanceOf(RangeResult.class);
         assertThat(List.of(sorted, sorted.at(store.revision() - 1)))
-                .allMatch(
-                        each -> store.read(each, WorkLimits.DEFAULT) instanceof LazyResult.Unmade);
+                .allMatch(each ->
+                        store.read(each, WorkLimits.DEFAULT) instanceof LazyResult.Deferred);
     }
 
     @Test

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /// Carries out one change of an [AuthState], by etcd's rules.
 public final class AuthEdit {
     /// The most users, the most roles, and the most permissions of a role. Part of the format.
-    public static final int EACH_MAX = 10_000;
+    public static final int ENTRIES_MAX = 10_000;
 
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
@@ -48,7 +48,7 @@ public final class AuthEdit {
     }
 
     /// Returns what speaks against the change, or null. Call it once.
-    public @Nullable Problem carryOut(AuthChange change) {
+    public @Nullable Problem apply(AuthChange change) {
         return switch (change) {
             case Enable(var key) -> enable(key);
             case RotateTokenKey(var key) -> rotateTokenKey(key);
@@ -101,7 +101,7 @@ public final class AuthEdit {
         if (users.containsKey(name)) {
             return Problem.USER_EXISTS;
         }
-        if (users.size() >= EACH_MAX) {
+        if (users.size() >= ENTRIES_MAX) {
             return Problem.TOO_MANY_USERS;
         }
         users.put(name, new User(name, hash, revision, new TreeSet<>()));
@@ -161,7 +161,7 @@ public final class AuthEdit {
         if (roles.containsKey(name)) {
             return Problem.ROLE_EXISTS;
         }
-        if (roles.size() >= EACH_MAX) {
+        if (roles.size() >= ENTRIES_MAX) {
             return Problem.TOO_MANY_USERS;
         }
         roles.put(name, new Role(name, List.of()));
@@ -194,7 +194,7 @@ public final class AuthEdit {
         if (permission.keys().isEmpty()) {
             return Problem.INVALID_AUTH_MANAGEMENT;
         }
-        if (role.permissions().size() >= EACH_MAX) {
+        if (role.permissions().size() >= ENTRIES_MAX) {
             return Problem.TOO_MANY_USERS;
         }
         roles.put(name, role.with(permission));

@@ -86,10 +86,10 @@ public final class CommandFormat {
     static final int CHANGE_AUTH = 10;
     static final int BY_USER = 11;
     static final int SET_QUOTA = 12;
-    static final int REFUSE_PUTS = 13;
+    static final int REJECT_PUTS = 13;
     static final int RAISE_VERSION = 14;
     static final int BY_CLUSTER = 15;
-    static final int WITH_ONCE = 0x80;
+    static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
     static final int TRACE_BYTES = 3 * Long.BYTES;
@@ -120,7 +120,7 @@ public final class CommandFormat {
                     SortBy.VALUE);
     static final List<Order> ORDERS = List.of(Order.NONE, Order.ASCENDING, Order.DESCENDING);
     static final List<Projection> PROJECTIONS =
-            List.of(Projection.PAIRS, Projection.KEYS, Projection.COUNT);
+            List.of(Projection.KEY_VALUES, Projection.KEYS, Projection.COUNT);
 
     private CommandFormat() {}
 
@@ -171,7 +171,7 @@ public final class CommandFormat {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
             case SetQuota(var bytes) -> writeNumber(writer, SET_QUOTA, bytes);
             case RejectPuts(var isRejecting) ->
-                    writeNumber(writer, REFUSE_PUTS, isRejecting ? 1 : 0);
+                    writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
             case GrantLease(var id, var ttlMillis) -> {
                 writer.octet(GRANT_LEASE);
@@ -249,10 +249,10 @@ public final class CommandFormat {
             Operation command,
             @Nullable SessionSerial sessionSerial,
             WorkLimits limits) {
-        var isLimited = mayTakeLong(command);
+        var isLimited = carriesLimits(command);
         writer.octet(
                 kind(command)
-                        | (sessionSerial == null ? 0 : WITH_ONCE)
+                        | (sessionSerial == null ? 0 : WITH_SESSION)
                         | (isLimited ? WITH_LIMITS : 0));
         if (sessionSerial != null) {
             var seen = sessionSerial.seenRevision();
@@ -273,7 +273,7 @@ public final class CommandFormat {
     }
 
     /// Only these commands carry limits.
-    static boolean mayTakeLong(Operation command) {
+    static boolean carriesLimits(Operation command) {
         return switch (command) {
             case Put _ -> false;
             case DeleteRange(var keys, var previous) -> previous && !keys.isSingle();

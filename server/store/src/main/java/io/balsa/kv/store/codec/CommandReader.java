@@ -79,11 +79,12 @@ public final class CommandReader {
         if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.RAISE_VERSION) {
             return withoutSession(kind);
         }
-        var sessionSerial = (kind & CommandFormat.WITH_ONCE) == 0 ? null : sessionSerial();
+        var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
         var hasLimits = (kind & CommandFormat.WITH_LIMITS) != 0;
         var limits = hasLimits ? limits() : WorkLimits.NONE;
-        var operation = operation(kind & ~(CommandFormat.WITH_ONCE | CommandFormat.WITH_LIMITS), 1);
-        require(hasLimits == CommandFormat.mayTakeLong(operation));
+        var operation =
+                operation(kind & ~(CommandFormat.WITH_SESSION | CommandFormat.WITH_LIMITS), 1);
+        require(hasLimits == CommandFormat.carriesLimits(operation));
         return new Execute(operation, sessionSerial, limits);
     }
 
@@ -96,13 +97,13 @@ public final class CommandReader {
             case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
             case CommandFormat.SET_QUOTA -> new SetQuota(number());
-            case CommandFormat.REFUSE_PUTS -> refusePuts();
+            case CommandFormat.REJECT_PUTS -> rejectPuts();
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             default -> throw malformed();
         };
     }
 
-    private RejectPuts refusePuts() throws MalformedCommandException {
+    private RejectPuts rejectPuts() throws MalformedCommandException {
         var number = number();
         require(number == 0 || number == 1);
         return new RejectPuts(number == 1);
@@ -145,9 +146,9 @@ public final class CommandReader {
 
     private WorkLimits limits() throws MalformedCommandException {
         var keys = number();
-        var answerBytes = number();
-        require(keys > 0 && answerBytes > 0);
-        return new WorkLimits(keys, answerBytes);
+        var responseBytes = number();
+        require(keys > 0 && responseBytes > 0);
+        return new WorkLimits(keys, responseBytes);
     }
 
     /// The trace has no influence on what a command does.

@@ -28,7 +28,7 @@ public final class CommandRules {
             case RangeQuery query -> keyProblem(query.keys().key());
             case Txn txn -> {
                 var problem = txnProblem(txn, operationsMax, 1);
-                yield problem == null && clashes(txn) ? Problem.DUPLICATE_KEY : problem;
+                yield problem == null && conflicts(txn) ? Problem.DUPLICATE_KEY : problem;
             }
         };
     }
@@ -91,7 +91,7 @@ public final class CommandRules {
         return null;
     }
 
-    private static boolean clashes(Txn txn) {
-        return KeyConflicts.clashes(txn.success()) || KeyConflicts.clashes(txn.failure());
+    private static boolean conflicts(Txn txn) {
+        return KeyConflicts.conflicts(txn.success()) || KeyConflicts.conflicts(txn.failure());
     }
 }

@@ -20,7 +20,7 @@ final class KeyConflicts {
     /// Can any path through `branch` put a key twice, or put and delete it? Two deletes do not
     /// conflict. Neither do the two branches of one transaction, since only one of them is carried
     /// out.
-    static boolean clashes(List<Operation> branch) {
+    static boolean conflicts(List<Operation> branch) {
         return !new KeyConflicts().addAll(branch);
     }
 

@@ -22,7 +22,7 @@ public record Lease(long id, long ttlMillis, long remainingMillis, long renewals
     }
 
     /// Has it ended? It then exists until all of its keys are deleted, and cannot be used any more.
-    public boolean hasEnded() {
+    public boolean isRevoked() {
         return remainingMillis == 0;
     }
 

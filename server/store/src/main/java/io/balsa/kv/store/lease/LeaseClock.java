@@ -61,12 +61,12 @@ public final class LeaseClock implements LeaseListener {
 
     private static final class Expiry {
         volatile Lease lease;
-        volatile long end;
+        volatile long deadline;
         long checkAt;
 
-        Expiry(Lease lease, long end) {
+        Expiry(Lease lease, long deadline) {
             this.lease = lease;
-            this.end = end;
+            this.deadline = deadline;
         }
     }
 
@@ -84,30 +84,30 @@ public final class LeaseClock implements LeaseListener {
         }
         leases = restored;
         checks.clear();
-        restored.values().forEach(expiry -> checkAt(expiry, expiry.end));
+        restored.values().forEach(expiry -> checkAt(expiry, expiry.deadline));
     }
 
     @Override
-    public synchronized void onTime(Lease lease) {
-        var end = clock.getAsLong() + lease.remainingMillis();
+    public synchronized void onUpdated(Lease lease) {
+        var deadline = clock.getAsLong() + lease.remainingMillis();
         var expiry = leases.get(lease.id());
         if (expiry == null) {
-            expiry = new Expiry(lease, end);
+            expiry = new Expiry(lease, deadline);
             leases.put(lease.id(), expiry);
-            checkAt(expiry, end);
+            checkAt(expiry, deadline);
             return;
         }
         // A recorded time says how much was left when it was proposed, which was earlier.
         var isRenewed = lease.renewals() != expiry.lease.renewals();
-        expiry.end = isRenewed ? end : Math.min(expiry.end, end);
+        expiry.deadline = isRenewed ? deadline : Math.min(expiry.deadline, deadline);
         expiry.lease = lease;
-        if (expiry.end < expiry.checkAt) {
-            checkAt(expiry, expiry.end);
+        if (expiry.deadline < expiry.checkAt) {
+            checkAt(expiry, expiry.deadline);
         }
     }
 
     @Override
-    public synchronized void onEnd(long id) {
+    public synchronized void onRemoved(long id) {
         leases.remove(id);
     }
 
@@ -158,9 +158,9 @@ public final class LeaseClock implements LeaseListener {
             }
             var lease = expiry.lease;
             var grace = Math.min(lease.ttlMillis() / 2, NEW_LEADER_GRACE_MILLIS);
-            var end = lease.hasEnded() ? now : Math.max(expiry.end, leaderSince + grace);
-            if (end > now) {
-                checkAt(expiry, end);
+            var deadline = lease.isRevoked() ? now : Math.max(expiry.deadline, leaderSince + grace);
+            if (deadline > now) {
+                checkAt(expiry, deadline);
             } else {
                 expired.add(new Remaining(lease.id(), lease.renewals(), 0));
                 checkAt(expiry, now + RETRY_MILLIS);
@@ -173,7 +173,7 @@ public final class LeaseClock implements LeaseListener {
     private void queueCheckpoints(long now) {
         for (var expiry : leases.values()) {
             var lease = expiry.lease;
-            var remaining = expiry.end - now;
+            var remaining = expiry.deadline - now;
             if (remaining > 0 && lease.remainingMillis() - remaining >= CHECKPOINT_MILLIS) {
                 checkpoint.add(new Remaining(lease.id(), lease.renewals(), remaining));
             }
@@ -195,14 +195,14 @@ public final class LeaseClock implements LeaseListener {
         var expiry = leases.get(id);
         return expiry == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, expiry.end - clock.getAsLong()));
+                : OptionalLong.of(Math.max(0, expiry.deadline - clock.getAsLong()));
     }
 
     /// The ids of all leases, the first to end first. Takes long if there are many.
     public List<Long> ids() {
         return leases.values().stream()
-                .filter(expiry -> !expiry.lease.hasEnded())
-                .map(expiry -> new Check(expiry.end, expiry.lease.id()))
+                .filter(expiry -> !expiry.lease.isRevoked())
+                .map(expiry -> new Check(expiry.deadline, expiry.lease.id()))
                 .sorted(Comparator.comparingLong(Check::at).thenComparingLong(Check::id))
                 .map(Check::id)
                 .toList();

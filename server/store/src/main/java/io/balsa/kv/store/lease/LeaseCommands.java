@@ -14,7 +14,7 @@ import java.util.List;
 public final class LeaseCommands {
     private final LeaseTable leases;
     private final Keys store;
-    private final int endedKeysMax;
+    private final int revokeKeysMax;
 
     /// The key space from which revoked leases delete their keys, like etcd's `RangeDeleter`.
     public interface Keys {
@@ -29,11 +29,11 @@ public final class LeaseCommands {
         void commit();
     }
 
-    /// @param endedKeysMax maximum number of keys that one command deletes
-    public LeaseCommands(LeaseTable leases, Keys store, int endedKeysMax) {
+    /// @param revokeKeysMax maximum number of keys that one command deletes
+    public LeaseCommands(LeaseTable leases, Keys store, int revokeKeysMax) {
         this.leases = leases;
         this.store = store;
-        this.endedKeysMax = endedKeysMax;
+        this.revokeKeysMax = revokeKeysMax;
     }
 
     public KvResult grant(long id, long ttlMillis, long index) {
@@ -43,18 +43,18 @@ public final class LeaseCommands {
 
     public KvResult revoke(long id) {
         var lease = requireNonNull(leases.get(id));
-        new Revocation().end(lease);
+        new Revocation().revoke(lease);
         var ttlMillis = leases.get(id) == null ? 0 : lease.ttlMillis();
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
     /// The ends of leases in one command, which share its limits.
     private final class Revocation {
-        private int keysLeft = endedKeysMax;
+        private int keysLeft = revokeKeysMax;
         private long bytesLeft = Lease.REVOKE_BYTES_MAX;
 
         /// Deletes the lease's keys in order, up to the limits. The lease goes with its last key.
-        void end(Lease lease) {
+        void revoke(Lease lease) {
             for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysLeft)) {
                 if (bytesLeft <= 0) {
                     break;
@@ -75,7 +75,7 @@ public final class LeaseCommands {
         var ttlMillis = new ArrayList<Long>(ids.size());
         for (var id : ids) {
             var lease = leases.get(id);
-            if (lease == null || lease.hasEnded()) {
+            if (lease == null || lease.isRevoked()) {
                 ttlMillis.add(0L);
             } else {
                 leases.set(lease.renewed());
@@ -85,16 +85,16 @@ public final class LeaseCommands {
         return new LeaseResult(store.revision(), ttlMillis);
     }
 
-    public KvResult checkpoint(List<Remaining> expiry) {
+    public KvResult checkpoint(List<Remaining> times) {
         var revocation = new Revocation();
-        for (var time : expiry) {
+        for (var time : times) {
             var lease = leases.get(time.id());
             if (lease == null || lease.renewals() != time.renewals()) {
                 continue;
             }
             if (time.millis() <= 0) {
-                revocation.end(lease);
-            } else if (!lease.hasEnded()) {
+                revocation.revoke(lease);
+            } else if (!lease.isRevoked()) {
                 leases.set(lease.withRemaining(time.millis()));
             }
         }

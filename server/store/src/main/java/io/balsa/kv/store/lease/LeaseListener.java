@@ -10,18 +10,18 @@ public interface LeaseListener {
                 public void onRestored(Collection<Lease> leases) {}
 
                 @Override
-                public void onTime(Lease lease) {}
+                public void onUpdated(Lease lease) {}
 
                 @Override
-                public void onEnd(long id) {}
+                public void onRemoved(long id) {}
             };
 
     /// These are all leases now.
     void onRestored(Collection<Lease> leases);
 
     /// A lease was granted or renewed, or its remaining time was recorded.
-    void onTime(Lease lease);
+    void onUpdated(Lease lease);
 
     /// A lease was revoked, or its time was over.
-    void onEnd(long id);
+    void onRemoved(long id);
 }

@@ -74,7 +74,7 @@ public final class LeaseTable {
             entry.lease = lease;
         }
         digest += hash(lease);
-        listener.onTime(lease);
+        listener.onUpdated(lease);
     }
 
     /// Removes a lease, whose keys must be gone.
@@ -82,7 +82,7 @@ public final class LeaseTable {
         var entry = entries.remove(id);
         if (entry != null) {
             digest -= hash(entry.lease);
-            listener.onEnd(id);
+            listener.onRemoved(id);
         }
     }
 

@@ -94,7 +94,7 @@ public final class Bytes implements Comparable<Bytes> {
     public boolean isText() {
         for (var each : bytes) {
             if (each < 0) {
-                return isFaithful(new String(bytes, UTF_8));
+                return roundTrips(new String(bytes, UTF_8));
             }
         }
         return true;
@@ -105,14 +105,14 @@ public final class Bytes implements Comparable<Bytes> {
     /// @throws IllegalStateException when they are not valid UTF-8: ask [#isText] first
     public String text() {
         var text = new String(bytes, UTF_8);
-        if (!isFaithful(text)) {
+        if (!roundTrips(text)) {
             throw new IllegalStateException("%d bytes that are no UTF-8".formatted(bytes.length));
         }
         return text;
     }
 
     /// Invalid UTF-8 would have become replacement characters.
-    private boolean isFaithful(String text) {
+    private boolean roundTrips(String text) {
         return text.indexOf(REPLACEMENT) < 0 || Arrays.equals(text.getBytes(UTF_8), bytes);
     }
 

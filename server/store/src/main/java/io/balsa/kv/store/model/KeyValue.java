@@ -10,8 +10,8 @@ package io.balsa.kv.store.model;
 /// @param version the number of puts since the key was created, beginning with 1; 0 if
 ///   `modRevision` deleted the key
 /// @param lease the lease of the key, 0 for none
-/// @param place which change of `modRevision` the latest write is, from 0 on: etcd calls it the sub
-///   revision. Always 0 for a deleted key
+/// @param subRevision which change of `modRevision` the latest write is, from 0 on: etcd calls it
+///   the sub revision. Always 0 for a deleted key
 public record KeyValue(
         Bytes key,
         Bytes value,
@@ -19,7 +19,7 @@ public record KeyValue(
         long modRevision,
         long version,
         long lease,
-        int place) {
+        int subRevision) {
 
     /// What a pair takes in memory beside its key and value: three objects and their arrays, and
     /// its places in lists.
@@ -31,13 +31,14 @@ public record KeyValue(
     }
 
     /// The first put of a key's life.
-    public static KeyValue created(Bytes key, Bytes value, long revision, int place, long lease) {
-        return new KeyValue(key, value, revision, revision, 1, lease, place);
+    public static KeyValue created(
+            Bytes key, Bytes value, long revision, int subRevision, long lease) {
+        return new KeyValue(key, value, revision, revision, 1, lease, subRevision);
     }
 
     /// A later put in the same life.
-    public KeyValue overwritten(Bytes value, long revision, int place, long lease) {
-        return new KeyValue(key, value, createRevision, revision, version + 1, lease, place);
+    public KeyValue overwritten(Bytes value, long revision, int subRevision, long lease) {
+        return new KeyValue(key, value, createRevision, revision, version + 1, lease, subRevision);
     }
 
     /// The change of a key that `revision` deleted.
@@ -57,6 +58,7 @@ public record KeyValue(
 
     /// The same without its value.
     public KeyValue withoutValue() {
-        return new KeyValue(key, Bytes.EMPTY, createRevision, modRevision, version, lease, place);
+        return new KeyValue(
+                key, Bytes.EMPTY, createRevision, modRevision, version, lease, subRevision);
     }
 }

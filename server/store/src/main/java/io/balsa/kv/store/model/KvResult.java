@@ -42,10 +42,10 @@ public sealed interface KvResult extends LazyResult {
     ///
     /// @param more are there more pairs than the limit allowed?
     /// @param count all keys in the range, without limit and filters
-    record RangeResult(long revision, List<KeyValue> pairs, boolean more, long count)
+    record RangeResult(long revision, List<KeyValue> keyValues, boolean more, long count)
             implements KvResult {
         public RangeResult {
-            pairs = List.copyOf(pairs);
+            keyValues = List.copyOf(keyValues);
         }
     }
 

@@ -31,7 +31,7 @@ public sealed interface Operation
         }
 
         /// Does the key have to exist?
-        public boolean keepsSomething() {
+        public boolean requiresKey() {
             return value == null || lease == null;
         }
 

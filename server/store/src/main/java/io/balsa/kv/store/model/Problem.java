@@ -40,7 +40,7 @@ public enum Problem {
     ROOT_ROLE_MISSING(Category.CONFLICT, "root user does not have root role"),
     /// The user or role is needed while permissions are asked for, or a permission is for no key.
     INVALID_AUTH_MANAGEMENT(Category.INVALID, "invalid auth management"),
-    /// More than `AuthEdit.EACH_MAX` users, roles, or permissions of a role.
+    /// More than `AuthEdit.ENTRIES_MAX` users, roles, or permissions of a role.
     TOO_MANY_USERS(Category.INVALID, "too many users, roles or permissions: delete some"),
     PERMISSION_DENIED(Category.PERMISSION_DENIED, "permission denied"),
     /// The token was not made here, is too old, or is from before a change of the password.

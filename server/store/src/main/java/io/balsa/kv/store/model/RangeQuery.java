@@ -19,7 +19,7 @@ public record RangeQuery(
 
     /// All pairs of `keys`, in key order.
     public static RangeQuery of(KeyRange keys) {
-        return new RangeQuery(keys, 0, RevisionFilter.NONE, Sort.NONE, 0, Projection.PAIRS);
+        return new RangeQuery(keys, 0, RevisionFilter.NONE, Sort.NONE, 0, Projection.KEY_VALUES);
     }
 
     public RangeQuery at(long revision) {
@@ -49,7 +49,7 @@ public record RangeQuery(
 
     /// How much of each pair to answer with.
     public enum Projection {
-        PAIRS,
+        KEY_VALUES,
         /// Pairs with empty values.
         KEYS,
         /// No pairs, and `limit` plays no part.
@@ -81,8 +81,9 @@ public record RangeQuery(
     public record RevisionFilter(Span mod, Span create) {
         public static final RevisionFilter NONE = new RevisionFilter(Span.ANY, Span.ANY);
 
-        public boolean passes(KeyValue pair) {
-            return mod.contains(pair.modRevision()) && create.contains(pair.createRevision());
+        public boolean passes(KeyValue keyValue) {
+            return mod.contains(keyValue.modRevision())
+                    && create.contains(keyValue.createRevision());
         }
     }
 

@@ -14,20 +14,20 @@ public final class StateHash {
     private StateHash() {}
 
     /// The hash of a pair.
-    public static long of(KeyValue pair) {
+    public static long of(KeyValue keyValue) {
         var checksum = new CRC32C();
-        pair.key().addTo(checksum);
-        pair.value().addTo(checksum);
-        var hash = mix((long) pair.key().size() << Integer.SIZE, checksum.getValue());
-        hash = mix(mix(hash, pair.createRevision()), pair.modRevision());
-        return mix(mix(hash, pair.version()), pair.lease());
+        keyValue.key().addTo(checksum);
+        keyValue.value().addTo(checksum);
+        var hash = mix((long) keyValue.key().size() << Integer.SIZE, checksum.getValue());
+        hash = mix(mix(hash, keyValue.createRevision()), keyValue.modRevision());
+        return mix(mix(hash, keyValue.version()), keyValue.lease());
     }
 
     /// The hash of an answer that a session remembers.
-    public static long of(Bytes session, long serial, KvResult answer) {
+    public static long of(Bytes session, long serial, KvResult response) {
         var checksum = new CRC32C();
         session.addTo(checksum);
-        return mix(mix(checksum.getValue(), serial), answer.revision());
+        return mix(mix(checksum.getValue(), serial), response.revision());
     }
 
     public static long mix(long before, long next) {

@@ -38,20 +38,20 @@ public final class DeltaTracker {
     ///
     /// @param before the revision before the first change
     public record Frozen(long before, List<KeyChangeLog> logs) {
-        /// Passes the pair after each change to `taker`, in order.
-        public void forEach(Consumer<KeyValue> taker) {
+        /// Passes the pair after each change to `consumer`, in order.
+        public void forEach(Consumer<KeyValue> consumer) {
             var next = before + 1;
             for (var log : logs) {
                 if (next <= log.lastRevision()) {
-                    log.forEach(next, taker);
+                    log.forEach(next, consumer);
                     next = log.lastRevision() + 1;
                 }
             }
         }
     }
 
-    void onChange(KeyValue pair, @Nullable KeyValue old) {
-        changedBytes += pair.bytes() + (old == null ? 0 : old.bytes());
+    void onChange(KeyValue keyValue, @Nullable KeyValue old) {
+        changedBytes += keyValue.bytes() + (old == null ? 0 : old.bytes());
     }
 
     /// The changes of `log` before `revision` are about to be removed.

@@ -20,19 +20,21 @@ public record HistoricalKeyValues(
 
     @Override
     public @Nullable KeyValue get(Bytes key) {
-        var pair = latest.get(key);
-        return pair != null && wasThere(pair) ? pair : next(history.at(revision, KeyRange.of(key)));
+        var keyValue = latest.get(key);
+        return keyValue != null && wasThere(keyValue)
+                ? keyValue
+                : next(history.at(revision, KeyRange.of(key)));
     }
 
-    private boolean wasThere(KeyValue pair) {
-        return pair.modRevision() <= revision;
+    private boolean wasThere(KeyValue keyValue) {
+        return keyValue.modRevision() <= revision;
     }
 
     /// Reads all keys that were written later, and pays for all of them, because members differ in
     /// the keys that they can skip.
     @Override
     public long count(KeyRange keys) {
-        if (!budget.look(latest.count(keys))) {
+        if (!budget.chargeKeys(latest.count(keys))) {
             return 0;
         }
         var count = latest.countUntil(revision, keys);
@@ -49,8 +51,8 @@ public record HistoricalKeyValues(
         var bytes = new long[1];
         scan(
                 keys,
-                pair -> {
-                    bytes[0] += pair.bytes();
+                keyValue -> {
+                    bytes[0] += keyValue.bytes();
                     return true;
                 });
         return bytes[0];
@@ -65,16 +67,16 @@ public record HistoricalKeyValues(
     public void scan(KeyRange keys, Visitor visitor) {
         var merge = new Merge(history.at(revision, keys), visitor);
         latest.scan(keys, merge);
-        merge.showRest();
+        merge.emitRest();
     }
 
     /// The next pair that existed at the revision, or null at the end.
     private @Nullable KeyValue next(History.View.Cursor ended) {
-        for (var pair = ended.next();
-                pair != null && budget.look(WorkBudget.cost(pair));
-                pair = ended.next()) {
-            if (wasThere(pair)) {
-                return pair;
+        for (var keyValue = ended.next();
+                keyValue != null && budget.chargeKeys(WorkBudget.cost(keyValue));
+                keyValue = ended.next()) {
+            if (wasThere(keyValue)) {
+                return keyValue;
             }
         }
         return null;
@@ -85,7 +87,7 @@ public record HistoricalKeyValues(
         private final History.View.Cursor ended;
         private final Visitor visitor;
         private @Nullable KeyValue next;
-        private boolean goesOn = true;
+        private boolean continues = true;
 
         Merge(History.View.Cursor ended, Visitor visitor) {
             this.ended = ended;
@@ -94,26 +96,26 @@ public record HistoricalKeyValues(
         }
 
         @Override
-        public boolean visit(KeyValue pair) {
-            while (goesOn && next != null && next.key().compareTo(pair.key()) <= 0) {
-                showNext(next);
+        public boolean visit(KeyValue keyValue) {
+            while (continues && next != null && next.key().compareTo(keyValue.key()) <= 0) {
+                emitNext(next);
             }
-            goesOn =
-                    goesOn
-                            && budget.look(WorkBudget.cost(pair))
-                            && (!wasThere(pair) || visitor.visit(pair));
-            return goesOn;
+            continues =
+                    continues
+                            && budget.chargeKeys(WorkBudget.cost(keyValue))
+                            && (!wasThere(keyValue) || visitor.visit(keyValue));
+            return continues;
         }
 
-        void showRest() {
-            while (goesOn && next != null) {
-                showNext(next);
+        void emitRest() {
+            while (continues && next != null) {
+                emitNext(next);
             }
         }
 
-        private void showNext(KeyValue pair) {
-            goesOn = visitor.visit(pair);
-            next = goesOn ? HistoricalKeyValues.this.next(ended) : null;
+        private void emitNext(KeyValue keyValue) {
+            continues = visitor.visit(keyValue);
+            next = continues ? HistoricalKeyValues.this.next(ended) : null;
         }
     }
 }

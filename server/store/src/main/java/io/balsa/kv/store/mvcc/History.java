@@ -29,15 +29,15 @@ public final class History {
     private int unswept = Integer.MAX_VALUE;
 
     /// Adds a pair that was there until `end`, the revision of the latest change.
-    void add(KeyValue pair, long end) {
+    void add(KeyValue keyValue, long end) {
         frozen = null;
         if (chunks.isEmpty()) {
             chunks.add(new HistoryChunk(generation));
         }
-        var index = now.indexOfChunk(pair.key(), end);
+        var index = now.indexOfChunk(keyValue.key(), end);
         var chunk = own(index);
-        chunk.add(pair, end);
-        bytes += pair.heapBytes();
+        chunk.add(keyValue, end);
+        bytes += keyValue.heapBytes();
         if (chunk.isFull()) {
             chunks.add(index + 1, chunk.split());
             if (index < unswept && unswept < chunks.size()) {
@@ -70,7 +70,7 @@ public final class History {
         bytes -= chunk.copyTo(rest, compactedRevision);
         if (rest.size() == 0) {
             chunks.remove(unswept);
-        } else if (unswept > 0 && chunks.get(unswept - 1).hasRoomFor(rest)) {
+        } else if (unswept > 0 && chunks.get(unswept - 1).hasCapacityFor(rest)) {
             rest.copyTo(own(unswept - 1), compactedRevision);
             chunks.remove(unswept);
         } else {
@@ -123,8 +123,8 @@ public final class History {
     interface EndVisitor {
         /// Returns true to be shown the next one.
         ///
-        /// @param end the revision that overwrote or deleted `pair`
-        boolean visit(KeyValue pair, long end);
+        /// @param end the revision that overwrote or deleted `keyValue`
+        boolean visit(KeyValue keyValue, long end);
     }
 
     /// The history up to some revision.
@@ -221,9 +221,9 @@ public final class History {
                     } else if (chunk.newestEnd(slot) <= revision) {
                         slot++;
                     } else {
-                        var pair = chunk.firstAfter(slot++, revision);
-                        skipKey(pair.key());
-                        return pair;
+                        var keyValue = chunk.firstAfter(slot++, revision);
+                        skipKey(keyValue.key());
+                        return keyValue;
                     }
                 }
                 return null;

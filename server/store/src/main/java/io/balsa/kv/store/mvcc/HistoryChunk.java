@@ -71,7 +71,7 @@ final class HistoryChunk {
         return size == SLOTS_MAX;
     }
 
-    boolean hasRoomFor(HistoryChunk next) {
+    boolean hasCapacityFor(HistoryChunk next) {
         return size + next.size <= SLOTS_MAX / 2;
     }
 
@@ -157,20 +157,20 @@ final class HistoryChunk {
     }
 
     /// Adds a pair that was there until `end`, the revision of the latest change.
-    void add(KeyValue pair, long end) {
-        var last = slot(pair.key(), Long.MAX_VALUE) - 1;
+    void add(KeyValue keyValue, long end) {
+        var last = slot(keyValue.key(), Long.MAX_VALUE) - 1;
         if (last < 0
                 || counts[last] == VERSIONS_MAX
-                || ends[last] != pair.modRevision()
-                || !hasKey(last, pair.key())) {
-            insert(last + 1, new KeyValue[] {pair}, 1, end);
+                || ends[last] != keyValue.modRevision()
+                || !hasKey(last, keyValue.key())) {
+            insert(last + 1, new KeyValue[] {keyValue}, 1, end);
             return;
         }
         if (counts[last] == versions[last].length) {
             versions[last] =
                     Arrays.copyOf(versions[last], Math.min(4 * counts[last], VERSIONS_MAX));
         }
-        versions[last][counts[last]++] = pair;
+        versions[last][counts[last]++] = keyValue;
         ends[last] = end;
         newestEnd = end;
     }

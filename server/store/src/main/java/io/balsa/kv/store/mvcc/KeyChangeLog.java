@@ -50,8 +50,8 @@ public final class KeyChangeLog {
     }
 
     /// About how much memory the pairs after all changes take. Only for the writing thread.
-    public long pairBytes() {
-        return Arrays.stream(content.blocks).mapToLong(block -> block.pairBytes).sum();
+    public long keyValueBytes() {
+        return Arrays.stream(content.blocks).mapToLong(block -> block.keyValueBytes).sum();
     }
 
     /// The changes from `revision` on, in order. Returns as many complete revisions as have
@@ -64,7 +64,7 @@ public final class KeyChangeLog {
             throw new CompactedRevisionException(now.compactedRevision);
         }
         var found = new ArrayList<RevisionChanges>();
-        var room = changesMax;
+        var capacity = changesMax;
         // Read before the blocks, because these may grow at the same time.
         var last = now.lastRevision;
         for (var i = now.blockOf(revision); i < now.blocks.length; i++) {
@@ -72,23 +72,24 @@ public final class KeyChangeLog {
             for (var from = block.indexOf(revision); from < block.size; ) {
                 var at = block.revisionAt(from);
                 var end = block.endOf(from);
-                if (at > last || (end - from > room && !found.isEmpty())) {
+                if (at > last || (end - from > capacity && !found.isEmpty())) {
                     return found;
                 }
                 found.add(block.changes(from, end));
-                room -= end - from;
+                capacity -= end - from;
                 from = end;
             }
         }
         return found;
     }
 
-    /// Passes the pair after each change from `revision` on to `taker`, in order. Only for a copy
-    /// that [#freeze] made.
-    public void forEach(long revision, Consumer<KeyValue> taker) {
+    /// Passes the pair after each change from `revision` on to `consumer`, in order. Only for a
+    /// copy that [#freeze] made.
+    public void forEach(long revision, Consumer<KeyValue> consumer) {
         try {
             for (var some = since(revision, BLOCK_CHANGES); !some.isEmpty(); ) {
-                some.forEach(each -> each.list().forEach(change -> taker.accept(change.pair())));
+                some.forEach(
+                        each -> each.list().forEach(change -> consumer.accept(change.keyValue())));
                 some = since(some.getLast().revision() + 1, BLOCK_CHANGES);
             }
         } catch (CompactedRevisionException impossible) {
@@ -106,7 +107,7 @@ public final class KeyChangeLog {
                             .formatted(count, changes.revision(), now.lastRevision));
         }
         var last = now.blocks.length == 0 ? null : now.blocks[now.blocks.length - 1];
-        if (last != null && last.size + count <= last.pairs.length) {
+        if (last != null && last.size + count <= last.keyValues.length) {
             last.append(changes);
             now.lastRevision = changes.revision();
         } else {
@@ -182,29 +183,29 @@ public final class KeyChangeLog {
 
     /// The changes of consecutive revisions, each of them complete.
     private static final class Block {
-        final KeyValue[] pairs;
+        final KeyValue[] keyValues;
         final @Nullable KeyValue[] previous;
         volatile int size;
-        long pairBytes;
+        long keyValueBytes;
 
         Block(int capacity) {
-            pairs = new KeyValue[capacity];
+            keyValues = new KeyValue[capacity];
             previous = new KeyValue[capacity];
         }
 
         void append(RevisionChanges changes) {
             var end = size;
             for (var change : changes.list()) {
-                pairs[end] = change.pair();
+                keyValues[end] = change.keyValue();
                 previous[end] = change.previous();
-                pairBytes += change.pair().heapBytes();
+                keyValueBytes += change.keyValue().heapBytes();
                 end++;
             }
             size = end;
         }
 
         long revisionAt(int index) {
-            return pairs[index].modRevision();
+            return keyValues[index].modRevision();
         }
 
         long lastRevision() {
@@ -241,7 +242,7 @@ public final class KeyChangeLog {
         RevisionChanges changes(int from, int end) {
             var list = new KeyChange[end - from];
             for (var i = from; i < end; i++) {
-                list[i - from] = new KeyChange(pairs[i], previous[i]);
+                list[i - from] = new KeyChange(keyValues[i], previous[i]);
             }
             return new RevisionChanges(revisionAt(from), List.of(list));
         }
@@ -250,12 +251,13 @@ public final class KeyChangeLog {
         /// changes.
         Block since(long revision) {
             var from = indexOf(revision);
-            var copy = new Block(pairs.length);
-            System.arraycopy(pairs, from, copy.pairs, 0, size - from);
+            var copy = new Block(keyValues.length);
+            System.arraycopy(keyValues, from, copy.keyValues, 0, size - from);
             System.arraycopy(previous, from, copy.previous, 0, size - from);
             Arrays.fill(copy.previous, 0, indexOf(revision + 1) - from, null);
             copy.size = size - from;
-            copy.pairBytes = Arrays.stream(pairs, from, size).mapToLong(KeyValue::heapBytes).sum();
+            copy.keyValueBytes =
+                    Arrays.stream(keyValues, from, size).mapToLong(KeyValue::heapBytes).sum();
             return copy;
         }
     }

@@ -31,7 +31,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private final History history = new History();
     private final KeyChangeLog log = new KeyChangeLog(NEVER_COMPACTED, FIRST_REVISION);
 
-    private final DeltaTracker unstored = new DeltaTracker();
+    private final DeltaTracker deltas = new DeltaTracker();
     private final LeaseTable leases = new LeaseTable();
 
     /// The changes since the last commit.
@@ -43,7 +43,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// As in etcd, where a new store can be compacted at revision 0.
     static final long NEVER_COMPACTED = -1;
 
-    private static final int STEPS_AT_A_TIME = 8;
+    private static final int SWEEPS_PER_CALL = 8;
 
     /// @param latest an empty store, for the latest pairs. All others are in memory
     public MvccStore(OrderedStore latest) {
@@ -66,14 +66,14 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     /// The changes since the newest snapshot; null if the next one must hold everything.
-    public DeltaTracker.@Nullable Frozen unstoredChanges() {
-        return unstored.freeze(log, latest.bytes() + history.bytes());
+    public DeltaTracker.@Nullable Frozen deltaChanges() {
+        return deltas.freeze(log, latest.bytes() + history.bytes());
     }
 
     /// The present state will be in a snapshot. Run what this returns when that is on disk, on any
     /// thread.
     public Runnable onView() {
-        return unstored.onView(revision);
+        return deltas.onView(revision);
     }
 
     public LeaseTable leases() {
@@ -94,13 +94,13 @@ public final class MvccStore implements LeaseCommands.Keys {
         var old = latest.get(key);
         var next = value != null ? value : requireNonNull(old).value();
         var owner = lease != null ? lease : requireNonNull(old).lease();
-        var place = changes.size();
-        var pair =
+        var subRevision = changes.size();
+        var keyValue =
                 old == null
-                        ? KeyValue.created(key, next, at, place, owner)
-                        : old.overwritten(next, at, place, owner);
-        latest.put(pair);
-        add(pair, old);
+                        ? KeyValue.created(key, next, at, subRevision, owner)
+                        : old.overwritten(next, at, subRevision, owner);
+        latest.put(keyValue);
+        add(keyValue, old);
         return old;
     }
 
@@ -134,26 +134,26 @@ public final class MvccStore implements LeaseCommands.Keys {
                 .scanBack(
                         key,
                         compactedRevision,
-                        (pair, end) -> {
+                        (keyValue, end) -> {
                             if (changes.isEmpty() || changes.getLast().modRevision() != end) {
                                 changes.add(KeyValue.deleted(key, end));
                             }
-                            changes.add(pair);
+                            changes.add(keyValue);
                             return changes.size() < changesMax;
                         });
         return changes;
     }
 
-    private void add(KeyValue pair, @Nullable KeyValue old) {
+    private void add(KeyValue keyValue, @Nullable KeyValue old) {
         var oldLease = old == null ? 0 : old.lease();
-        if (oldLease != pair.lease()) {
-            leases.move(pair.key(), oldLease, pair.lease());
+        if (oldLease != keyValue.lease()) {
+            leases.move(keyValue.key(), oldLease, keyValue.lease());
         }
         if (old != null) {
-            history.add(old, pair.modRevision());
+            history.add(old, keyValue.modRevision());
         }
-        changes.add(new KeyChange(pair, old));
-        unstored.onChange(pair, old);
+        changes.add(new KeyChange(keyValue, old));
+        deltas.onChange(keyValue, old);
     }
 
     /// Creates a revision from the changes since the last call, if there are any.
@@ -170,7 +170,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         compactedRevision = revision;
         history.compact(revision);
         if (revision > log.compactedRevision()) {
-            unstored.onCompaction(log, revision, latest.bytes());
+            deltas.onCompaction(log, revision, latest.bytes());
             log.compact(revision);
         }
     }
@@ -190,21 +190,22 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// Stored pairs.
     @FunctionalInterface
     public interface Source {
-        /// Passes all pairs to `taker`, in order.
-        void forEach(Consumer<KeyValue> taker) throws IOException;
+        /// Passes all pairs to `consumer`, in order.
+        void forEach(Consumer<KeyValue> consumer) throws IOException;
     }
 
     /// Begins to replace the whole content by a stored one.
     ///
-    /// @param pairs the pairs at the compacted revision
+    /// @param keyValues the pairs at the compacted revision
     /// @param left the pair after each change, beginning with the revision `changesFrom`
-    public Restoration restore(Revisions revisions, Source pairs, Source left) throws IOException {
+    public Restoration restore(Revisions revisions, Source keyValues, Source left)
+            throws IOException {
         leases.clear();
         latest.clear();
         history.clear();
         changes.clear();
-        unstored.forget();
-        pairs.forEach(latest::put);
+        deltas.forget();
+        keyValues.forEach(latest::put);
         var restoration = new Restoration(revisions);
         restoration.redo(left);
         return restoration;
@@ -226,28 +227,28 @@ public final class MvccStore implements LeaseCommands.Keys {
         ///
         /// @param left the pair after each change
         public void redo(Source left) throws IOException {
-            left.forEach(pair -> {
+            left.forEach(keyValue -> {
                 if (!changes.isEmpty()
-                        && changes.getFirst().pair().modRevision() < pair.modRevision()) {
+                        && changes.getFirst().keyValue().modRevision() < keyValue.modRevision()) {
                     append(restored);
                 }
-                redo(pair);
+                redo(keyValue);
             });
             append(restored);
         }
 
         /// The pairs already include the changes of the compacted revision.
-        private void redo(KeyValue pair) {
-            var old = latest.get(pair.key());
-            if (pair.modRevision() <= compacted) {
-                changes.add(new KeyChange(old == null ? pair : old, null));
+        private void redo(KeyValue keyValue) {
+            var old = latest.get(keyValue.key());
+            if (keyValue.modRevision() <= compacted) {
+                changes.add(new KeyChange(old == null ? keyValue : old, null));
             } else {
-                if (pair.version() == 0) {
-                    latest.remove(pair.key());
+                if (keyValue.version() == 0) {
+                    latest.remove(keyValue.key());
                 } else {
-                    latest.put(pair);
+                    latest.put(keyValue);
                 }
-                add(pair, old);
+                add(keyValue, old);
             }
         }
 
@@ -283,8 +284,8 @@ public final class MvccStore implements LeaseCommands.Keys {
         if (!stored.isEmpty()) {
             latest.scan(
                     KeyRange.ALL,
-                    pair -> {
-                        leases.move(pair.key(), 0, pair.lease());
+                    keyValue -> {
+                        leases.move(keyValue.key(), 0, keyValue.lease());
                         return true;
                     });
         }
@@ -292,7 +293,7 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     private void append(KeyChangeLog log) {
         if (!changes.isEmpty()) {
-            log.append(new RevisionChanges(changes.getFirst().pair().modRevision(), changes));
+            log.append(new RevisionChanges(changes.getFirst().keyValue().modRevision(), changes));
             changes.clear();
         }
     }
@@ -300,7 +301,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// Frees some memory of compacted revisions. Returns false when there is none left.
     public boolean freeSome() {
         var isMore = true;
-        for (var i = 0; isMore && i < STEPS_AT_A_TIME; i++) {
+        for (var i = 0; isMore && i < SWEEPS_PER_CALL; i++) {
             isMore = history.sweep();
         }
         return isMore;
@@ -309,7 +310,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// About how much memory a compaction can free: all pairs except the latest. If those are on
     /// disk, also their copies among the changes.
     public long historyBytes() {
-        return history.bytes() + (latest.isInMemory() ? 0 : log.pairBytes());
+        return history.bytes() + (latest.isInMemory() ? 0 : log.keyValueBytes());
     }
 
     /// The readable state, for this thread.

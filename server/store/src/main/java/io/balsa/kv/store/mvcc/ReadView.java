@@ -34,13 +34,13 @@ public record ReadView(
                 : null;
     }
 
-    /// Passes every key-value at a readable revision to `taker`, in key order.
-    public void forEachAt(long revision, Consumer<KeyValue> taker) {
+    /// Passes every key-value at a readable revision to `consumer`, in key order.
+    public void forEachAt(long revision, Consumer<KeyValue> consumer) {
         new HistoricalKeyValues(latest, history, revision, WorkBudget.unlimited())
                 .scan(
                         KeyRange.ALL,
-                        pair -> {
-                            taker.accept(pair);
+                        keyValue -> {
+                            consumer.accept(keyValue);
                             return true;
                         });
     }

@@ -34,8 +34,8 @@ public final class StateChecksum {
         store.latest()
                 .scan(
                         KeyRange.ALL,
-                        pair -> {
-                            digest.pair(pair);
+                        keyValue -> {
+                            digest.keyValue(keyValue);
                             return true;
                         });
         store.leases().all().forEach(digest::lease);
@@ -55,13 +55,13 @@ public final class StateChecksum {
         checksum.update(value.buffer());
     }
 
-    public void pair(KeyValue pair) {
-        bytes(pair.key());
-        bytes(pair.value());
-        number(pair.createRevision());
-        number(pair.modRevision());
-        number(pair.version());
-        number(pair.lease());
+    public void keyValue(KeyValue keyValue) {
+        bytes(keyValue.key());
+        bytes(keyValue.value());
+        number(keyValue.createRevision());
+        number(keyValue.modRevision());
+        number(keyValue.version());
+        number(keyValue.lease());
     }
 
     public void lease(Lease lease) {
@@ -76,17 +76,17 @@ public final class StateChecksum {
         switch (result) {
             case PutResult(_, var previous) -> {
                 number('p');
-                pairs(previous == null ? List.of() : List.of(previous));
+                keyValues(previous == null ? List.of() : List.of(previous));
             }
             case DeleteResult(_, var deleted, var previous) -> {
                 number('d');
                 number(deleted);
-                pairs(previous);
+                keyValues(previous);
             }
-            case RangeResult(_, var pairs, var more, var count) -> {
+            case RangeResult(_, var keyValues, var more, var count) -> {
                 number(more ? 'm' : 'r');
                 number(count);
-                pairs(pairs);
+                keyValues(keyValues);
             }
             case TxnResult(_, var succeeded, var results) -> {
                 number(succeeded ? 's' : 'f');
@@ -105,8 +105,8 @@ public final class StateChecksum {
         }
     }
 
-    private void pairs(List<KeyValue> pairs) {
-        number(pairs.size());
-        pairs.forEach(this::pair);
+    private void keyValues(List<KeyValue> keyValues) {
+        number(keyValues.size());
+        keyValues.forEach(this::keyValue);
     }
 }

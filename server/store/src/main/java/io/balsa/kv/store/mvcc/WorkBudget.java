@@ -12,14 +12,14 @@ public final class WorkBudget {
     private static final int LOADED_BYTES = 1_024;
 
     /// The cost of a pair in an answer, in addition to its bytes.
-    private static final long PAIR_BYTES = 64;
+    private static final long KEY_VALUE_BYTES = 64;
 
     private long keys;
-    private long answerBytes;
+    private long responseBytes;
 
-    public WorkBudget(long keys, long answerBytes) {
+    public WorkBudget(long keys, long responseBytes) {
         this.keys = keys;
-        this.answerBytes = answerBytes;
+        this.responseBytes = responseBytes;
     }
 
     /// For a transaction.
@@ -33,20 +33,20 @@ public final class WorkBudget {
     }
 
     /// Returns false if a limit is exceeded. The caller can stop then.
-    public boolean look(long keys) {
+    public boolean chargeKeys(long keys) {
         this.keys = left(this.keys, keys);
         return this.keys >= 0;
     }
 
     /// Returns false if a limit is exceeded. The caller can stop then.
-    public boolean answer(long pairs, long bytes) {
-        answerBytes = left(answerBytes, pairs * PAIR_BYTES + bytes);
-        return answerBytes >= 0;
+    public boolean chargeResponse(long keyValues, long bytes) {
+        responseBytes = left(responseBytes, keyValues * KEY_VALUE_BYTES + bytes);
+        return responseBytes >= 0;
     }
 
     /// A pair of this size is not in the answer after all. Only call it while there is no problem.
-    public void takeBack(long bytes) {
-        answerBytes += PAIR_BYTES + bytes;
+    public void refund(long bytes) {
+        responseBytes += KEY_VALUE_BYTES + bytes;
     }
 
     private static long left(long before, long cost) {
@@ -58,12 +58,12 @@ public final class WorkBudget {
         if (keys < 0) {
             return Problem.TOO_MANY_KEYS;
         }
-        return answerBytes < 0 ? Problem.RESPONSE_TOO_LARGE : null;
+        return responseBytes < 0 ? Problem.RESPONSE_TOO_LARGE : null;
     }
 
     /// The cost of visiting a pair, in keys. A store on disk loads its value, needed or not, and
     /// all members must count the same.
-    public static long cost(KeyValue pair) {
-        return 1 + pair.bytes() / LOADED_BYTES;
+    public static long cost(KeyValue keyValue) {
+        return 1 + keyValue.bytes() / LOADED_BYTES;
     }
 }

@@ -26,18 +26,18 @@ final class ResultSize {
                 + switch (result) {
                     case PutResult(_, var previous) -> previous == null ? 0 : of(previous);
                     case DeleteResult(_, _, var previous) -> of(previous);
-                    case RangeResult range -> of(range.pairs());
+                    case RangeResult range -> of(range.keyValues());
                     case TxnResult txn -> txn.results().stream().mapToLong(ResultSize::of).sum();
                     case LeaseResult(_, var ttlMillis) -> (long) Long.BYTES * ttlMillis.size();
                     case CompactResult _, AuthResult _, SettingResult _, Rejected _ -> 0;
                 };
     }
 
-    private static long of(List<KeyValue> pairs) {
-        return pairs.stream().mapToLong(ResultSize::of).sum();
+    private static long of(List<KeyValue> keyValues) {
+        return keyValues.stream().mapToLong(ResultSize::of).sum();
     }
 
-    private static long of(KeyValue pair) {
-        return OBJECT + pair.key().size() + pair.value().size();
+    private static long of(KeyValue keyValue) {
+        return OBJECT + keyValue.key().size() + keyValue.value().size();
     }
 }

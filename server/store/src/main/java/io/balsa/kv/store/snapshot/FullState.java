@@ -16,8 +16,8 @@ public record FullState(StateHeader header, ReadView view, KeyChangeLog changes,
     public void writeTo(OutputStream out) throws IOException {
         var writer = new StateWriter(out);
         writer.header(header);
-        writer.list(taker -> view.forEachAt(view.compactedRevision(), taker));
-        writer.list(taker -> changes.forEach(header.revisions().changesFrom(), taker));
+        writer.list(consumer -> view.forEachAt(view.compactedRevision(), consumer));
+        writer.list(consumer -> changes.forEach(header.revisions().changesFrom(), consumer));
         writer.flush();
     }
 

@@ -13,23 +13,23 @@ import java.util.function.Consumer;
 /// Passes pairs to a consumer on another thread, in order, while this one reads the next. A start
 /// with a gigabyte waits for both. Few pairs are passed on this thread.
 final class Pipeline {
-    private static final Executor ELSEWHERE = Thread::startVirtualThread;
-    private static final int BATCH_PAIRS = 1024;
+    private static final Executor BACKGROUND = Thread::startVirtualThread;
+    private static final int BATCH_SIZE = 1024;
     private static final int BATCHES_MAX = 8;
 
-    private final Consumer<KeyValue> taker;
-    private final Semaphore room = new Semaphore(BATCHES_MAX);
+    private final Consumer<KeyValue> consumer;
+    private final Semaphore capacity = new Semaphore(BATCHES_MAX);
     private List<KeyValue> batch = new ArrayList<>();
     private CompletableFuture<?> taken = CompletableFuture.completedFuture(null);
 
-    private Pipeline(Consumer<KeyValue> taker) {
-        this.taker = taker;
+    private Pipeline(Consumer<KeyValue> consumer) {
+        this.consumer = consumer;
     }
 
     /// The same pairs. What the consumer throws is thrown here.
     static Source of(Source source) {
-        return taker -> {
-            var pipeline = new Pipeline(taker);
+        return consumer -> {
+            var pipeline = new Pipeline(consumer);
             try {
                 source.forEach(pipeline::add);
             } finally {
@@ -39,16 +39,16 @@ final class Pipeline {
         };
     }
 
-    private void add(KeyValue pair) {
-        batch.add(pair);
-        if (batch.size() == BATCH_PAIRS) {
-            room.acquireUninterruptibly();
+    private void add(KeyValue keyValue) {
+        batch.add(keyValue);
+        if (batch.size() == BATCH_SIZE) {
+            capacity.acquireUninterruptibly();
             throwFailure();
             var full = batch;
-            batch = new ArrayList<>(BATCH_PAIRS);
+            batch = new ArrayList<>(BATCH_SIZE);
             taken =
-                    taken.thenRunAsync(() -> full.forEach(taker), ELSEWHERE)
-                            .whenComplete((_, _) -> room.release());
+                    taken.thenRunAsync(() -> full.forEach(consumer), BACKGROUND)
+                            .whenComplete((_, _) -> capacity.release());
         }
     }
 
@@ -59,7 +59,7 @@ final class Pipeline {
 
     private void end() {
         throwFailure();
-        batch.forEach(taker);
+        batch.forEach(consumer);
     }
 
     private void throwFailure() {

@@ -23,7 +23,7 @@ public final class StateMerger implements SnapshotMerger {
     private static final long MEMORY_BYTES = 64 << 20;
 
     /// About what a pair takes beside its key and value.
-    private static final long PAIR_BYTES = 150;
+    private static final long KEY_VALUE_BYTES = 150;
 
     private final long memoryBytesMax;
 
@@ -40,8 +40,8 @@ public final class StateMerger implements SnapshotMerger {
     public void merge(Supplier<InputStream> snapshot, OutputStream out) throws IOException {
         try {
             mergeAll(snapshot, out);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException senseless) {
-            throw new IOException("the snapshot makes no sense: " + senseless, senseless);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException corrupt) {
+            throw new IOException("the snapshot makes no sense: " + corrupt, corrupt);
         }
     }
 
@@ -53,14 +53,14 @@ public final class StateMerger implements SnapshotMerger {
         writer.header(last);
         writer.list(
                 revisions.compacted() == base.compacted()
-                        ? taker -> forEachPair(snapshot, taker)
-                        : taker -> keyValuesAt(revisions.compacted(), snapshot, taker));
-        writer.list(taker ->
+                        ? consumer -> forEachKeyValue(snapshot, consumer)
+                        : consumer -> keyValuesAt(revisions.compacted(), snapshot, consumer));
+        writer.list(consumer ->
                 forEachChange(
                         snapshot,
-                        pair -> {
-                            if (pair.modRevision() >= revisions.changesFrom()) {
-                                taker.accept(pair);
+                        keyValue -> {
+                            if (keyValue.modRevision() >= revisions.changesFrom()) {
+                                consumer.accept(keyValue);
                             }
                         }));
         writer.flush();
@@ -71,49 +71,49 @@ public final class StateMerger implements SnapshotMerger {
         return new StateReader(snapshot.get(), Integer.MAX_VALUE);
     }
 
-    private static void forEachPair(Supplier<InputStream> snapshot, Consumer<KeyValue> taker)
+    private static void forEachKeyValue(Supplier<InputStream> snapshot, Consumer<KeyValue> consumer)
             throws IOException {
         var reader = reader(snapshot);
         reader.header();
-        reader.pairs(taker);
+        reader.keyValues(consumer);
     }
 
-    /// Passes the changes of the state and of all deltas to `taker`. Returns the last header.
+    /// Passes the changes of the state and of all deltas to `consumer`. Returns the last header.
     private static StateHeader forEachChange(
-            Supplier<InputStream> snapshot, Consumer<KeyValue> taker) throws IOException {
+            Supplier<InputStream> snapshot, Consumer<KeyValue> consumer) throws IOException {
         var reader = reader(snapshot);
         var last = reader.header();
-        reader.pairs(_ -> {});
-        reader.changes(taker);
+        reader.keyValues(_ -> {});
+        reader.changes(consumer);
         for (var next = reader.delta(); next != null; next = reader.delta()) {
-            reader.changes(taker);
+            reader.changes(consumer);
             last = next;
         }
         return last;
     }
 
-    /// Passes all pairs at `revision` to `taker`, in the order of their keys.
+    /// Passes all pairs at `revision` to `consumer`, in the order of their keys.
     private void keyValuesAt(
-            long revision, Supplier<InputStream> snapshot, Consumer<KeyValue> taker)
+            long revision, Supplier<InputStream> snapshot, Consumer<KeyValue> consumer)
             throws IOException {
         var from = Bytes.EMPTY;
         while (from != null) {
-            var changed = new ChangedPairs(revision, from);
+            var changed = new ChangedKeys(revision, from);
             forEachChange(snapshot, changed::add);
-            forEachPair(snapshot, pair -> changed.merge(pair, taker));
-            changed.latest.values().forEach(pair -> pass(pair, taker));
+            forEachKeyValue(snapshot, keyValue -> changed.merge(keyValue, consumer));
+            changed.latest.values().forEach(keyValue -> pass(keyValue, consumer));
             from = changed.end;
         }
     }
 
-    private static void pass(KeyValue pair, Consumer<KeyValue> taker) {
-        if (pair.version() > 0) {
-            taker.accept(pair);
+    private static void pass(KeyValue keyValue, Consumer<KeyValue> consumer) {
+        if (keyValue.version() > 0) {
+            consumer.accept(keyValue);
         }
     }
 
     /// What the changes up to a revision left of some keys.
-    private final class ChangedPairs {
+    private final class ChangedKeys {
         private final NavigableMap<Bytes, KeyValue> latest = new TreeMap<>();
         private final long revision;
         private final Bytes from;
@@ -123,7 +123,7 @@ public final class StateMerger implements SnapshotMerger {
 
         private long bytes;
 
-        ChangedPairs(long revision, Bytes from) {
+        ChangedKeys(long revision, Bytes from) {
             this.revision = revision;
             this.from = from;
         }
@@ -132,30 +132,30 @@ public final class StateMerger implements SnapshotMerger {
             return key.compareTo(from) >= 0 && (end == null || key.compareTo(end) < 0);
         }
 
-        void add(KeyValue pair) {
-            if (pair.modRevision() > revision || !isIn(pair.key())) {
+        void add(KeyValue keyValue) {
+            if (keyValue.modRevision() > revision || !isIn(keyValue.key())) {
                 return;
             }
-            var before = latest.put(pair.key(), pair);
-            bytes += PAIR_BYTES + pair.bytes();
-            bytes -= before == null ? 0 : PAIR_BYTES + before.bytes();
+            var before = latest.put(keyValue.key(), keyValue);
+            bytes += KEY_VALUE_BYTES + keyValue.bytes();
+            bytes -= before == null ? 0 : KEY_VALUE_BYTES + before.bytes();
             while (bytes > memoryBytesMax && latest.size() > 1) {
                 var over = latest.pollLastEntry();
                 end = over.getKey();
-                bytes -= PAIR_BYTES + over.getValue().bytes();
+                bytes -= KEY_VALUE_BYTES + over.getValue().bytes();
             }
         }
 
-        /// Passes on what is left of the keys up to that of the next unchanged `pair`.
-        void merge(KeyValue pair, Consumer<KeyValue> taker) {
-            if (!isIn(pair.key())) {
+        /// Passes on what is left of the keys up to that of the next unchanged `keyValue`.
+        void merge(KeyValue keyValue, Consumer<KeyValue> consumer) {
+            if (!isIn(keyValue.key())) {
                 return;
             }
-            while (!latest.isEmpty() && latest.firstKey().compareTo(pair.key()) < 0) {
-                pass(latest.pollFirstEntry().getValue(), taker);
+            while (!latest.isEmpty() && latest.firstKey().compareTo(keyValue.key()) < 0) {
+                pass(latest.pollFirstEntry().getValue(), consumer);
             }
-            var changed = latest.remove(pair.key());
-            pass(changed == null ? pair : changed, taker);
+            var changed = latest.remove(keyValue.key());
+            pass(changed == null ? keyValue : changed, consumer);
         }
     }
 }

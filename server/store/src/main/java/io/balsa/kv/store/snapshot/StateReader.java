@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Reads what a [StateWriter] wrote: first [#header], [#pairs] and [#changes], then for each delta
-/// [#delta] and [#changes].
+/// Reads what a [StateWriter] wrote: first [#header], [#keyValues] and [#changes], then for each
+/// delta [#delta] and [#changes].
 final class StateReader {
     private final StateInput in;
     private final int supportedVersion;
@@ -151,19 +151,19 @@ final class StateReader {
         return leases;
     }
 
-    /// Passes all pairs to `taker`.
-    void pairs(Consumer<KeyValue> taker) throws IOException {
+    /// Passes all pairs to `consumer`.
+    void keyValues(Consumer<KeyValue> consumer) throws IOException {
         while (in.readBoolean()) {
-            taker.accept(pair());
+            consumer.accept(keyValue());
         }
     }
 
-    /// Passes the pair after each change to `taker`.
-    void changes(Consumer<KeyValue> taker) throws IOException {
+    /// Passes the pair after each change to `consumer`.
+    void changes(Consumer<KeyValue> consumer) throws IOException {
         while (in.readBoolean()) {
-            var pair = pair();
-            if (pair.modRevision() > knownRevision) {
-                taker.accept(pair);
+            var keyValue = keyValue();
+            if (keyValue.modRevision() > knownRevision) {
+                consumer.accept(keyValue);
             }
         }
     }
@@ -173,14 +173,14 @@ final class StateReader {
         var revision = in.readLong();
         return switch (kind) {
             case 'p' -> {
-                var previous = pairs();
+                var previous = keyValues();
                 yield new PutResult(revision, previous.isEmpty() ? null : previous.getFirst());
             }
-            case 'd' -> new DeleteResult(revision, in.readLong(), pairs());
+            case 'd' -> new DeleteResult(revision, in.readLong(), keyValues());
             case 'r' -> {
                 var more = in.readBoolean();
                 var count = in.readLong();
-                yield new RangeResult(revision, pairs(), more, count);
+                yield new RangeResult(revision, keyValues(), more, count);
             }
             case 't' -> {
                 var succeeded = in.readBoolean();
@@ -213,15 +213,15 @@ final class StateReader {
         }
     }
 
-    private List<KeyValue> pairs() throws IOException {
-        var pairs = new ArrayList<KeyValue>();
+    private List<KeyValue> keyValues() throws IOException {
+        var keyValues = new ArrayList<KeyValue>();
         for (var left = in.readCount(); left > 0; left--) {
-            pairs.add(pair());
+            keyValues.add(keyValue());
         }
-        return pairs;
+        return keyValues;
     }
 
-    private KeyValue pair() throws IOException {
+    private KeyValue keyValue() throws IOException {
         return new KeyValue(
                 in.readBytes(),
                 in.readBytes(),

@@ -30,7 +30,7 @@ public final class StateRestoration {
             var restored =
                     store.restore(
                             header.revisions(),
-                            Pipeline.of(reader::pairs),
+                            Pipeline.of(reader::keyValues),
                             Pipeline.of(reader::changes));
             for (var delta = next(reader); delta != null; delta = next(reader)) {
                 redo(restored, reader);
@@ -40,8 +40,8 @@ public final class StateRestoration {
             beforePublishing.accept(header);
             restored.finish(header.revisions(), header.leases());
             return header;
-        } catch (RuntimeException senseless) {
-            throw new IOException("the snapshot makes no sense: " + senseless, senseless);
+        } catch (RuntimeException corrupt) {
+            throw new IOException("the snapshot makes no sense: " + corrupt, corrupt);
         }
     }
 

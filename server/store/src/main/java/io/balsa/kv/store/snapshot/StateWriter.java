@@ -57,7 +57,7 @@ final class StateWriter {
     private static final int BUFFER_BYTES = 1 << 16;
 
     /// What a pair in a list takes beside the bytes of its key and its value.
-    private static final int PAIR_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
+    private static final int KEY_VALUE_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
 
     private final DataOutputStream data;
 
@@ -99,9 +99,9 @@ final class StateWriter {
     }
 
     /// A list of pairs, or of changes.
-    void list(Source pairs) throws IOException {
+    void list(Source keyValues) throws IOException {
         try {
-            pairs.forEach(this::next);
+            keyValues.forEach(this::next);
             drain();
             data.writeBoolean(false);
         } catch (UncheckedIOException failure) {
@@ -109,17 +109,17 @@ final class StateWriter {
         }
     }
 
-    private void next(KeyValue pair) {
+    private void next(KeyValue keyValue) {
         try {
-            var bytes = PAIR_BYTES + pair.bytes();
+            var bytes = KEY_VALUE_BYTES + keyValue.bytes();
             if (bytes > buffer.remaining()) {
                 drain();
             }
             if (bytes > buffer.remaining()) {
                 data.writeBoolean(true);
-                write(data, pair);
+                write(data, keyValue);
             } else {
-                put(buffer.put((byte) 1), pair);
+                put(buffer.put((byte) 1), keyValue);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -162,9 +162,9 @@ final class StateWriter {
         data.writeBoolean(session.writes().needsTombstone());
         data.writeLong(session.floor());
         data.writeInt(session.responses().size());
-        for (var answer : session.responses().entrySet()) {
-            data.writeLong(answer.getKey());
-            write(data, answer.getValue());
+        for (var response : session.responses().entrySet()) {
+            data.writeLong(response.getKey());
+            write(data, response.getValue());
         }
     }
 
@@ -192,10 +192,10 @@ final class StateWriter {
                 data.writeLong(deleted);
                 write(data, previous);
             }
-            case RangeResult(_, var pairs, var more, var count) -> {
+            case RangeResult(_, var keyValues, var more, var count) -> {
                 data.writeBoolean(more);
                 data.writeLong(count);
-                write(data, pairs);
+                write(data, keyValues);
             }
             case TxnResult(_, var succeeded, var results) -> {
                 data.writeBoolean(succeeded);
@@ -215,24 +215,24 @@ final class StateWriter {
         }
     }
 
-    private static void write(DataOutputStream data, List<KeyValue> pairs) throws IOException {
-        data.writeInt(pairs.size());
-        for (var pair : pairs) {
-            write(data, pair);
+    private static void write(DataOutputStream data, List<KeyValue> keyValues) throws IOException {
+        data.writeInt(keyValues.size());
+        for (var keyValue : keyValues) {
+            write(data, keyValue);
         }
     }
 
-    private static void write(DataOutputStream data, KeyValue pair) throws IOException {
-        var bytes = ByteBuffer.allocate(Math.toIntExact(PAIR_BYTES + pair.bytes()));
-        put(bytes, pair);
+    private static void write(DataOutputStream data, KeyValue keyValue) throws IOException {
+        var bytes = ByteBuffer.allocate(Math.toIntExact(KEY_VALUE_BYTES + keyValue.bytes()));
+        put(bytes, keyValue);
         data.write(bytes.array(), 0, bytes.position());
     }
 
-    private static void put(ByteBuffer target, KeyValue pair) {
-        target.putInt(pair.key().size()).put(pair.key().array());
-        target.putInt(pair.value().size()).put(pair.value().array());
-        target.putLong(pair.createRevision()).putLong(pair.modRevision());
-        target.putLong(pair.version()).putLong(pair.lease()).putInt(pair.place());
+    private static void put(ByteBuffer target, KeyValue keyValue) {
+        target.putInt(keyValue.key().size()).put(keyValue.key().array());
+        target.putInt(keyValue.value().size()).put(keyValue.value().array());
+        target.putLong(keyValue.createRevision()).putLong(keyValue.modRevision());
+        target.putLong(keyValue.version()).putLong(keyValue.lease()).putInt(keyValue.subRevision());
     }
 
     private static void write(DataOutputStream data, Bytes bytes) throws IOException {

@@ -29,7 +29,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
 
     /// The number of pairs and bytes before each run, computed when needed. A transaction may count
     /// a thousand ranges.
-    private long[] pairsBefore = {};
+    private long[] keysBefore = {};
 
     private long[] bytesBefore = {};
     private boolean isSummedUp;
@@ -59,9 +59,9 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     }
 
     @Override
-    long pairsBefore(int index) {
+    long keysBefore(int index) {
         sumUp();
-        return pairsBefore[index];
+        return keysBefore[index];
     }
 
     @Override
@@ -74,36 +74,36 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         if (isSummedUp) {
             return;
         }
-        if (pairsBefore.length < runs.size()) {
-            pairsBefore = new long[2 * runs.size()];
+        if (keysBefore.length < runs.size()) {
+            keysBefore = new long[2 * runs.size()];
             bytesBefore = new long[2 * runs.size()];
         }
         for (var i = 1; i < runs.size(); i++) {
             var run = runs.get(i - 1);
-            pairsBefore[i] = pairsBefore[i - 1] + run.size();
+            keysBefore[i] = keysBefore[i - 1] + run.size();
             bytesBefore[i] = bytesBefore[i - 1] + run.bytes();
         }
         isSummedUp = true;
     }
 
     @Override
-    public void put(KeyValue pair) {
+    public void put(KeyValue keyValue) {
         frozen = null;
         isSummedUp = false;
         if (runs.isEmpty()) {
             runs.add(new SortedRun(generation));
         }
-        var index = indexOfRun(pair.key());
+        var index = indexOfRun(keyValue.key());
         var run = own(index);
         digest -= run.digest();
-        var overwritten = run.put(pair);
+        var overwritten = run.put(keyValue);
         digest += run.digest();
-        bytes += pair.bytes() - (overwritten == null ? 0 : overwritten.bytes());
+        bytes += keyValue.bytes() - (overwritten == null ? 0 : overwritten.bytes());
         size += overwritten == null ? 1 : 0;
         if (run.isFull()) {
             // Keys that come in order, as from a snapshot, fill the runs.
             var last = run.size() - 1;
-            var isAtEnd = index == runs.size() - 1 && run.slot(pair.key()) == last;
+            var isAtEnd = index == runs.size() - 1 && run.slot(keyValue.key()) == last;
             runs.add(index + 1, run.split(isAtEnd ? last : run.size() / 2));
         }
     }
@@ -170,7 +170,9 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
 
     /// Merges this run with the one before it if both are small.
     private void join(int index) {
-        if (index > 0 && index < runs.size() && runs.get(index - 1).hasRoomFor(runs.get(index))) {
+        if (index > 0
+                && index < runs.size()
+                && runs.get(index - 1).hasCapacityFor(runs.get(index))) {
             own(index - 1).append(runs.get(index));
             runs.remove(index);
         }

@@ -29,6 +29,6 @@ public interface OrderedKeyValues {
     @FunctionalInterface
     interface Visitor {
         /// Returns true to get the next one.
-        boolean visit(KeyValue pair);
+        boolean visit(KeyValue keyValue);
     }
 }

@@ -7,8 +7,8 @@ import io.balsa.kv.store.model.StateHash;
 
 /// The latest pair of each key, in the order of the keys. Not thread-safe.
 public interface OrderedStore extends LatestKeyValues {
-    /// Puts `pair`, and replaces the pair with the same key.
-    void put(KeyValue pair);
+    /// Puts `keyValue`, and replaces the pair with the same key.
+    void put(KeyValue keyValue);
 
     /// Removes the pair with this key, if there is one.
     void remove(Bytes key);

@@ -12,12 +12,12 @@ import java.util.Arrays;
 
 /// Pairs with neighbouring keys, in order.
 final class SortedRun {
-    private static final int PAIRS_MAX = 512;
+    private static final int KEYS_MAX = 512;
 
-    /// The keys of `pairs`, for faster searches.
-    private final byte[][] keys = new byte[PAIRS_MAX][];
+    /// The keys of `keyValues`, for faster searches.
+    private final byte[][] keys = new byte[KEYS_MAX][];
 
-    private final @Nullable KeyValue[] pairs = new KeyValue[PAIRS_MAX];
+    private final @Nullable KeyValue[] keyValues = new KeyValue[KEYS_MAX];
     private final long generation;
     private int size;
     private long bytes;
@@ -82,11 +82,11 @@ final class SortedRun {
     }
 
     boolean isFull() {
-        return size == PAIRS_MAX;
+        return size == KEYS_MAX;
     }
 
     KeyValue at(int slot) {
-        return requireNonNull(pairs[slot]);
+        return requireNonNull(keyValues[slot]);
     }
 
     /// Are all its keys after this one?
@@ -100,22 +100,22 @@ final class SortedRun {
     }
 
     /// Puts a pair in its place. Returns the replaced pair, if any.
-    @Nullable KeyValue put(KeyValue pair) {
-        var slot = slot(pair.key());
-        var overwritten = has(pair.key(), slot) ? at(slot) : null;
+    @Nullable KeyValue put(KeyValue keyValue) {
+        var slot = slot(keyValue.key());
+        var overwritten = has(keyValue.key(), slot) ? at(slot) : null;
         if (overwritten == null) {
             System.arraycopy(keys, slot, keys, slot + 1, size - slot);
-            System.arraycopy(pairs, slot, pairs, slot + 1, size - slot);
-            keys[slot] = pair.key().array();
+            System.arraycopy(keyValues, slot, keyValues, slot + 1, size - slot);
+            keys[slot] = keyValue.key().array();
             size++;
         } else {
             bytes -= overwritten.bytes();
             digest -= StateHash.of(overwritten);
         }
-        pairs[slot] = pair;
-        newestRevision = Math.max(newestRevision, pair.modRevision());
-        bytes += pair.bytes();
-        digest += StateHash.of(pair);
+        keyValues[slot] = keyValue;
+        newestRevision = Math.max(newestRevision, keyValue.modRevision());
+        bytes += keyValue.bytes();
+        digest += StateHash.of(keyValue);
         return overwritten;
     }
 
@@ -126,14 +126,14 @@ final class SortedRun {
             digest -= StateHash.of(at(i));
         }
         System.arraycopy(keys, to, keys, from, size - to);
-        System.arraycopy(pairs, to, pairs, from, size - to);
+        System.arraycopy(keyValues, to, keyValues, from, size - to);
         cut(size - (to - from));
     }
 
     /// Removes everything after the first `rest` places.
     private void cut(int rest) {
         Arrays.fill(keys, rest, size, null);
-        Arrays.fill(pairs, rest, size, null);
+        Arrays.fill(keyValues, rest, size, null);
         size = rest;
     }
 
@@ -143,7 +143,7 @@ final class SortedRun {
         rest.size = size - left;
         rest.newestRevision = newestRevision;
         System.arraycopy(keys, left, rest.keys, 0, rest.size);
-        System.arraycopy(pairs, left, rest.pairs, 0, rest.size);
+        System.arraycopy(keyValues, left, rest.keyValues, 0, rest.size);
         rest.bytes = rest.bytesBefore(rest.size);
         bytes -= rest.bytes;
         for (var i = 0; i < rest.size; i++) {
@@ -155,14 +155,14 @@ final class SortedRun {
     }
 
     /// Would both runs together fill at most half a run?
-    boolean hasRoomFor(SortedRun next) {
-        return size + next.size <= PAIRS_MAX / 2;
+    boolean hasCapacityFor(SortedRun next) {
+        return size + next.size <= KEYS_MAX / 2;
     }
 
     /// Adds the pairs of the next run at the end.
     void append(SortedRun next) {
         System.arraycopy(next.keys, 0, keys, size, next.size);
-        System.arraycopy(next.pairs, 0, pairs, size, next.size);
+        System.arraycopy(next.keyValues, 0, keyValues, size, next.size);
         size += next.size;
         newestRevision = Math.max(newestRevision, next.newestRevision);
         bytes += next.bytes;

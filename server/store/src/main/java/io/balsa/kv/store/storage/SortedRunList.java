@@ -46,8 +46,8 @@ abstract class SortedRunList implements LatestKeyValues {
     @Override
     public long countUntil(long revision, KeyRange keys) {
         if (keys.isSingle()) {
-            var pair = get(keys.key());
-            return pair != null && pair.modRevision() <= revision ? 1 : 0;
+            var keyValue = get(keys.key());
+            return keyValue != null && keyValue.modRevision() <= revision ? 1 : 0;
         }
         if (keys.isEmpty() || runs.isEmpty()) {
             return 0;
@@ -67,8 +67,8 @@ abstract class SortedRunList implements LatestKeyValues {
     @Override
     public long bytes(KeyRange keys) {
         if (keys.isSingle()) {
-            var pair = get(keys.key());
-            return pair == null ? 0 : pair.bytes();
+            var keyValue = get(keys.key());
+            return keyValue == null ? 0 : keyValue.bytes();
         }
         if (keys.isEmpty()) {
             return 0;
@@ -86,8 +86,8 @@ abstract class SortedRunList implements LatestKeyValues {
         for (; index < runs.size(); index++, slot = 0) {
             var run = runs.get(index);
             for (; slot < run.size(); slot++) {
-                var pair = run.at(slot);
-                if (!keys.contains(pair.key()) || !visitor.visit(pair)) {
+                var keyValue = run.at(slot);
+                if (!keys.contains(keyValue.key()) || !visitor.visit(keyValue)) {
                     return;
                 }
             }
@@ -99,11 +99,11 @@ abstract class SortedRunList implements LatestKeyValues {
             return 0;
         }
         var index = indexOfRun(key);
-        return pairsBefore(index) + runs.get(index).slot(key);
+        return keysBefore(index) + runs.get(index).slot(key);
     }
 
     /// The number of pairs in all runs before one.
-    long pairsBefore(int index) {
+    long keysBefore(int index) {
         var count = 0L;
         for (var i = 0; i < index; i++) {
             count += runs.get(i).size();

@@ -24,13 +24,14 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 
     /// Meaningless if `budget` was not enough.
-    static ChosenBranch of(Txn txn, OrderedKeyValues pairs, WorkBudget budget) {
-        var succeeded = txn.compares().stream().allMatch(compare -> holds(compare, pairs, budget));
+    static ChosenBranch of(Txn txn, OrderedKeyValues keyValues, WorkBudget budget) {
+        var succeeded =
+                txn.compares().stream().allMatch(compare -> holds(compare, keyValues, budget));
         var operations = succeeded ? txn.success() : txn.failure();
         var inner = new ArrayList<ChosenBranch>();
         for (var operation : operations) {
             if (operation instanceof Txn nested) {
-                inner.add(of(nested, pairs, budget));
+                inner.add(of(nested, keyValues, budget));
             }
         }
         return new ChosenBranch(succeeded, operations, inner);
@@ -51,73 +52,73 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     }
 
     /// The largest cost of evaluating a compare, in keys.
-    static long cost(Compare compare, OrderedKeyValues pairs) {
-        var count = pairs.count(compare.keys());
+    static long cost(Compare compare, OrderedKeyValues keyValues) {
+        var count = keyValues.count(compare.keys());
         return 1
                 + count
-                + RangeExecution.bytesToLoad(pairs, compare.keys(), count) / KEY_BYTES
+                + RangeExecution.bytesToLoad(keyValues, compare.keys(), count) / KEY_BYTES
                 + switch (compare) {
                     case OfNumber _ -> 0;
                     case OfValue(var keys, _, var operand) ->
-                            Math.min(pairs.bytes(keys), count * operand.size()) / KEY_BYTES;
+                            Math.min(keyValues.bytes(keys), count * operand.size()) / KEY_BYTES;
                 };
     }
 
-    private static boolean holds(Compare compare, OrderedKeyValues pairs, WorkBudget budget) {
-        var audit = new Audit(compare, budget);
-        pairs.scan(compare.keys(), audit);
-        return budget.look(1) && audit.passed();
+    private static boolean holds(Compare compare, OrderedKeyValues keyValues, WorkBudget budget) {
+        var visitor = new CompareVisitor(compare, budget);
+        keyValues.scan(compare.keys(), visitor);
+        return budget.chargeKeys(1) && visitor.passed();
     }
 
     /// The cost of comparing a pair, in keys.
-    private static long cost(Compare compare, KeyValue pair) {
+    private static long cost(Compare compare, KeyValue keyValue) {
         return switch (compare) {
             case OfNumber _ -> 1;
             case OfValue(_, _, var operand) ->
-                    1 + Math.min(pair.value().size(), operand.size()) / KEY_BYTES;
+                    1 + Math.min(keyValue.value().size(), operand.size()) / KEY_BYTES;
         };
     }
 
-    private static boolean holds(Compare compare, KeyValue pair) {
+    private static boolean holds(Compare compare, KeyValue keyValue) {
         return switch (compare) {
             case OfNumber(_, var attribute, var relation, var operand) ->
-                    relation.holds(Long.compare(number(pair, attribute), operand));
+                    relation.holds(Long.compare(number(keyValue, attribute), operand));
             case OfValue(_, var relation, var operand) ->
-                    relation.holds(pair.value().compareTo(operand));
+                    relation.holds(keyValue.value().compareTo(operand));
         };
     }
 
-    private static long number(KeyValue pair, Attribute attribute) {
+    private static long number(KeyValue keyValue, Attribute attribute) {
         return switch (attribute) {
-            case VERSION -> pair.version();
-            case CREATE_REVISION -> pair.createRevision();
-            case MOD_REVISION -> pair.modRevision();
-            case LEASE -> pair.lease();
+            case VERSION -> keyValue.version();
+            case CREATE_REVISION -> keyValue.createRevision();
+            case MOD_REVISION -> keyValue.modRevision();
+            case LEASE -> keyValue.lease();
         };
     }
 
     /// Looks for a pair for which a compare is false.
-    private static final class Audit implements OrderedKeyValues.Visitor {
+    private static final class CompareVisitor implements OrderedKeyValues.Visitor {
         private final Compare compare;
         private final WorkBudget budget;
-        private boolean sawPairs;
+        private boolean sawKeys;
         private boolean allHold = true;
 
-        Audit(Compare compare, WorkBudget budget) {
+        CompareVisitor(Compare compare, WorkBudget budget) {
             this.compare = compare;
             this.budget = budget;
         }
 
         boolean passed() {
-            return sawPairs ? allHold : compare instanceof OfNumber && holds(compare, ABSENT);
+            return sawKeys ? allHold : compare instanceof OfNumber && holds(compare, ABSENT);
         }
 
         @Override
-        public boolean visit(KeyValue pair) {
-            sawPairs = true;
+        public boolean visit(KeyValue keyValue) {
+            sawKeys = true;
             allHold =
-                    budget.look(Math.max(cost(compare, pair), WorkBudget.cost(pair)))
-                            && holds(compare, pair);
+                    budget.chargeKeys(Math.max(cost(compare, keyValue), WorkBudget.cost(keyValue)))
+                            && holds(compare, keyValue);
             return allHold;
         }
     }

@@ -63,11 +63,12 @@ public final class QueryExecution {
     private static boolean fits(Operation query, ReadView view, WorkBudget budget) {
         return switch (query) {
             case RangeQuery range ->
-                    budget.look(RangeExecution.keysToRead(view.at(range, budget), range));
+                    budget.chargeKeys(RangeExecution.keysToRead(view.at(range, budget), range));
             case Txn(var compares, var success, var failure) ->
                     compares.stream()
                                     .allMatch(each ->
-                                            budget.look(ChosenBranch.cost(each, view.latest())))
+                                            budget.chargeKeys(
+                                                    ChosenBranch.cost(each, view.latest())))
                             && success.stream().allMatch(each -> fits(each, view, budget))
                             && failure.stream().allMatch(each -> fits(each, view, budget));
             case Put _, DeleteRange _ -> false;
@@ -77,7 +78,7 @@ public final class QueryExecution {
     private KvResult run(Operation query) {
         if (query instanceof RangeQuery range) {
             var problem = view.problem(range);
-            return problem == null ? answer(range) : new Rejected(view.revision(), problem);
+            return problem == null ? read(range) : new Rejected(view.revision(), problem);
         }
         var branch = ChosenBranch.of((Txn) query, view.latest(), budget);
         var problem = problem(branch);
@@ -101,12 +102,12 @@ public final class QueryExecution {
             if (budget.problem() != null) {
                 break;
             }
-            results.add(operation instanceof RangeQuery range ? answer(range) : run(inner.next()));
+            results.add(operation instanceof RangeQuery range ? read(range) : run(inner.next()));
         }
         return new TxnResult(view.revision(), branch.succeeded(), results);
     }
 
-    private KvResult answer(RangeQuery query) {
-        return RangeExecution.answer(view.at(query, budget), query, view.revision(), budget);
+    private KvResult read(RangeQuery query) {
+        return RangeExecution.execute(view.at(query, budget), query, view.revision(), budget);
     }
 }

@@ -27,32 +27,32 @@ final class RangeExecution {
 
     /// The largest number of keys that an answer may have to read. Bytes that are compared or
     /// loaded from disk count as keys, too. Cheap.
-    static long keysToRead(OrderedKeyValues pairs, RangeQuery query) {
-        if (pairs instanceof HistoricalKeyValues past) {
+    static long keysToRead(OrderedKeyValues keyValues, RangeQuery query) {
+        if (keyValues instanceof HistoricalKeyValues past) {
             // The pairs are counted first, and then returned. Their sizes are not known before.
             var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
             return keys
                     + keys * past.latest().largestKeyValueOnDisk() / ChosenBranch.KEY_BYTES
                     + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
-        var keys = keysToShow(pairs, query);
-        return keys + bytesToRead(pairs, query, keys) / ChosenBranch.KEY_BYTES;
+        var keys = keysToVisit(keyValues, query);
+        return keys + bytesToRead(keyValues, query, keys) / ChosenBranch.KEY_BYTES;
     }
 
-    private static long bytesToRead(OrderedKeyValues pairs, RangeQuery query, long keys) {
+    private static long bytesToRead(OrderedKeyValues keyValues, RangeQuery query, long keys) {
         if (query.projection() == Projection.COUNT) {
             return 0;
         }
         if (sortsBytes(query)) {
-            return pairs.bytes(query.keys());
+            return keyValues.bytes(query.keys());
         }
-        return bytesToLoad(pairs, query.keys(), keys);
+        return bytesToLoad(keyValues, query.keys(), keys);
     }
 
     /// The most bytes that this member loads from disk to visit so many keys of a range.
-    static long bytesToLoad(OrderedKeyValues pairs, KeyRange range, long keys) {
-        var loaded = keys * pairs.largestKeyValueOnDisk();
-        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, pairs.bytes(range));
+    static long bytesToLoad(OrderedKeyValues keyValues, KeyRange range, long keys) {
+        var loaded = keys * keyValues.largestKeyValueOnDisk();
+        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, keyValues.bytes(range));
     }
 
     private static boolean sortsBytes(RangeQuery query) {
@@ -61,11 +61,11 @@ final class RangeExecution {
                 && (sort.by() == SortBy.VALUE || (sort.by() == SortBy.KEY && !isInKeyOrder(sort)));
     }
 
-    private static long keysToShow(OrderedKeyValues pairs, RangeQuery query) {
+    private static long keysToVisit(OrderedKeyValues keyValues, RangeQuery query) {
         if (query.projection() == Projection.COUNT || query.keys().isSingle()) {
             return 1;
         }
-        var count = pairs.count(query.keys());
+        var count = keyValues.count(query.keys());
         return 1 + (endsAtLimit(query) ? Math.min(count, query.limit()) : count);
     }
 
@@ -80,46 +80,51 @@ final class RangeExecution {
     /// earlier revision costs more, because its keys must be read to count them.
     ///
     /// @param weight how much a key counts
-    static void reserve(OrderedKeyValues pairs, RangeQuery query, int weight, WorkBudget budget) {
-        var keys = keysToShow(pairs, query);
-        if (query.projection() == Projection.COUNT && pairs instanceof HistoricalKeyValues) {
-            var _ = pairs.count(query.keys()); // Takes each key that it reads from the budget.
+    static void reserve(
+            OrderedKeyValues keyValues, RangeQuery query, int weight, WorkBudget budget) {
+        var keys = keysToVisit(keyValues, query);
+        if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
+            var _ = keyValues.count(query.keys()); // Takes each key that it reads from the budget.
         }
-        if (!budget.look(keys * weight) || query.projection() == Projection.COUNT) {
+        if (!budget.chargeKeys(keys * weight) || query.projection() == Projection.COUNT) {
             return;
         }
         var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
-        budget.answer(
-                most, endsAtLimit(query) ? bytes(pairs, query, budget) : pairs.bytes(query.keys()));
+        budget.chargeResponse(
+                most,
+                endsAtLimit(query)
+                        ? bytes(keyValues, query, budget)
+                        : keyValues.bytes(query.keys()));
     }
 
     /// The bytes of the first pairs, up to the limit. Their keys are paid for already.
-    private static long bytes(OrderedKeyValues pairs, RangeQuery query, WorkBudget budget) {
+    private static long bytes(OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
         var found = new long[2];
-        pairs.scan(
+        keyValues.scan(
                 query.keys(),
-                pair -> {
-                    found[0] += bytes(query, pair);
-                    return budget.look(WorkBudget.cost(pair) - 1) && ++found[1] < query.limit();
+                keyValue -> {
+                    found[0] += bytes(query, keyValue);
+                    return budget.chargeKeys(WorkBudget.cost(keyValue) - 1)
+                            && ++found[1] < query.limit();
                 });
         return found[0];
     }
 
     /// The answer. It is meaningless if `budget` was not enough.
-    static RangeResult answer(
-            OrderedKeyValues pairs, RangeQuery query, long revision, WorkBudget budget) {
-        var count = pairs.count(query.keys());
+    static RangeResult execute(
+            OrderedKeyValues keyValues, RangeQuery query, long revision, WorkBudget budget) {
+        var count = keyValues.count(query.keys());
         if (query.projection() == Projection.COUNT) {
-            budget.look(1);
+            budget.chargeKeys(1);
             return new RangeResult(revision, List.of(), false, count);
         }
         var limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
-        var pairsInOrder =
+        var sorted =
                 limit >= count || cutsBeforeSorting(query)
-                        ? first(pairs, query, limit, budget)
-                        : best(pairs, query, limit, budget);
-        var more = pairsInOrder.size() > limit;
-        var page = more ? pairsInOrder.subList(0, (int) limit) : pairsInOrder;
+                        ? first(keyValues, query, limit, budget)
+                        : best(keyValues, query, limit, budget);
+        var more = sorted.size() > limit;
+        var page = more ? sorted.subList(0, (int) limit) : sorted;
         if (query.projection() == Projection.KEYS) {
             page.replaceAll(KeyValue::withoutValue);
         }
@@ -128,16 +133,18 @@ final class RangeExecution {
 
     /// The first pairs by key, sorted afterwards: one more than the limit, if there are that many.
     private static List<KeyValue> first(
-            OrderedKeyValues pairs, RangeQuery query, long limit, WorkBudget budget) {
+            OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
         var found = new ArrayList<KeyValue>();
-        pairs.scan(
+        keyValues.scan(
                 query.keys(),
-                pair -> {
-                    if (query.filter().passes(pair)) {
-                        found.add(needed(query, pair));
-                        budget.answer(1, found.getLast().bytes());
+                keyValue -> {
+                    if (query.filter().passes(keyValue)) {
+                        found.add(needed(query, keyValue));
+                        budget.chargeResponse(1, found.getLast().bytes());
                     }
-                    return found.size() <= limit && budget.look(1) && budget.problem() == null;
+                    return found.size() <= limit
+                            && budget.chargeKeys(1)
+                            && budget.problem() == null;
                 });
         if (!isInKeyOrder(query.sort())) {
             found.sort(order(query.sort()));
@@ -148,22 +155,23 @@ final class RangeExecution {
     /// The first pairs in the requested order: one more than the limit, if there are that many. It
     /// never holds more than these, so it sorts few pairs.
     private static List<KeyValue> best(
-            OrderedKeyValues pairs, RangeQuery query, long limit, WorkBudget budget) {
+            OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
         var order = order(query.sort());
         var best = new PriorityQueue<KeyValue>(order.reversed());
-        pairs.scan(
+        keyValues.scan(
                 query.keys(),
-                pair -> {
-                    if (query.filter().passes(pair)
-                            && (best.size() <= limit || order.compare(pair, best.element()) < 0)) {
+                keyValue -> {
+                    if (query.filter().passes(keyValue)
+                            && (best.size() <= limit
+                                    || order.compare(keyValue, best.element()) < 0)) {
                         if (best.size() > limit) {
-                            budget.takeBack(best.remove().bytes());
+                            budget.refund(best.remove().bytes());
                         }
-                        var kept = needed(query, pair);
+                        var kept = needed(query, keyValue);
                         best.add(kept);
-                        budget.answer(1, kept.bytes());
+                        budget.chargeResponse(1, kept.bytes());
                     }
-                    return budget.look(1) && budget.problem() == null;
+                    return budget.chargeKeys(1) && budget.problem() == null;
                 });
         var found = new ArrayList<KeyValue>(best);
         found.sort(order);
@@ -173,14 +181,14 @@ final class RangeExecution {
 
     /// What must be kept of a pair until the answer is made. The values of a store on disk may not
     /// fit into memory.
-    private static KeyValue needed(RangeQuery query, KeyValue pair) {
+    private static KeyValue needed(RangeQuery query, KeyValue keyValue) {
         return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
-                ? pair.withoutValue()
-                : pair;
+                ? keyValue.withoutValue()
+                : keyValue;
     }
 
-    private static long bytes(RangeQuery query, KeyValue pair) {
-        return query.projection() == Projection.KEYS ? pair.key().size() : pair.bytes();
+    private static long bytes(RangeQuery query, KeyValue keyValue) {
+        return query.projection() == Projection.KEYS ? keyValue.key().size() : keyValue.bytes();
     }
 
     /// If the limit cuts before sorting, etcd sorts one pair more than the limit, and so do we.

@@ -100,10 +100,11 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             } else if (operation instanceof RangeQuery query
                     && query.projection() != Projection.COUNT
                     && query.revision() <= 0
-                    && budget.look(puts.size())) {
+                    && budget.chargeKeys(puts.size())) {
                 puts.stream()
                         .filter(put -> query.keys().contains(put.key()))
-                        .forEach(put -> budget.answer(1, requireNonNull(put.value()).size()));
+                        .forEach(put ->
+                                budget.chargeResponse(1, requireNonNull(put.value()).size()));
             }
         }
     }
@@ -132,7 +133,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
     }
 
     private @Nullable Problem keyProblem(Put put) {
-        return put.keepsSomething() && view.latest().get(put.key()) == null
+        return put.requiresKey() && view.latest().get(put.key()) == null
                 ? Problem.KEY_NOT_FOUND
                 : null;
     }
@@ -150,10 +151,10 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             }
             case RangeQuery query -> RangeExecution.reserve(latest, query, readWeight, budget);
             case DeleteRange(var keys, var previous) when previous ->
-                    budget.answer(latest.count(keys), latest.bytes(keys));
+                    budget.chargeResponse(latest.count(keys), latest.bytes(keys));
             case Put(var key, _, _, var previous) when previous ->
-                    budget.answer(1, latest.bytes(KeyRange.of(key)));
-            case Put _, DeleteRange _, Txn _ -> budget.look(1);
+                    budget.chargeResponse(1, latest.bytes(KeyRange.of(key)));
+            case Put _, DeleteRange _, Txn _ -> budget.chargeKeys(1);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class WriteExecution {
 
     private boolean isLive(long id) {
         var lease = store.leases().get(id);
-        return lease != null && !lease.hasEnded();
+        return lease != null && !lease.isRevoked();
     }
 
     private LazyResult run(ChosenBranch branch) {
@@ -89,10 +89,10 @@ public final class WriteExecution {
         var now = store.now();
         if (RangeExecution.keysToRead(now.at(query, budget), query)
                 <= QueryExecution.QUICK_KEYS_MAX) {
-            return RangeExecution.answer(now.at(query, budget), query, now.revision(), budget);
+            return RangeExecution.execute(now.at(query, budget), query, now.revision(), budget);
         }
         var frozen = store.freeze();
-        return new LazyResult.Unmade(() ->
-                RangeExecution.answer(frozen.at(query, budget), query, frozen.revision(), budget));
+        return new LazyResult.Deferred(() ->
+                RangeExecution.execute(frozen.at(query, budget), query, frozen.revision(), budget));
     }
 }

@@ -148,7 +148,7 @@ class CommandFormatTest {
 
     @Test
     void noCommandHasASecondForm() {
-        var refused =
+        var rejected =
                 List.of(
                         "020100026b027600", // a byte too many
                         "020100826b0276", // a key longer than the rest
@@ -163,7 +163,7 @@ class CommandFormatTest {
                         "020400026b0276", // a query, which is no command
                         "02810202730200000100026b0276", // a seen revision 0
                         "028104027302000100026b0276"); // an unknown flag of a session
-        for (var each : refused) {
+        for (var each : rejected) {
             assertThatThrownBy(() -> read(each))
                     .as(each)
                     .hasMessage(Problem.MALFORMED_COMMAND.message());

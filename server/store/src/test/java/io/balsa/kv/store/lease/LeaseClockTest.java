@@ -23,8 +23,8 @@ class LeaseClockTest {
 
     @Test
     void reportsALeaseWhenItsTimeIsOver() {
-        clock.onTime(lease(1, 1_000));
-        clock.onTime(lease(2, 500));
+        clock.onUpdated(lease(1, 1_000));
+        clock.onUpdated(lease(2, 500));
 
         now = 499;
         assertThat(expired()).isEmpty();
@@ -37,9 +37,9 @@ class LeaseClockTest {
     @Test
     void aRenewalGivesItsFullTimeAgain() {
         var lease = lease(1, 1_000);
-        clock.onTime(lease);
+        clock.onUpdated(lease);
         now = 900;
-        clock.onTime(lease.renewed());
+        clock.onUpdated(lease.renewed());
 
         now = 1_899;
         assertThat(expired()).isEmpty();
@@ -50,14 +50,14 @@ class LeaseClockTest {
 
     @Test
     void reportsALeaseAgainUntilItIsGone() {
-        clock.onTime(lease(1, 1_000));
+        clock.onUpdated(lease(1, 1_000));
         now = 1_000;
         assertThat(expired()).hasSize(1);
         assertThat(expired()).isEmpty();
 
         now = 3_000;
         assertThat(expired()).hasSize(1);
-        clock.onEnd(1);
+        clock.onRemoved(1);
         now = 9_000;
         assertThat(expired()).isEmpty();
     }
@@ -65,11 +65,11 @@ class LeaseClockTest {
     /// Its next keys can be deleted at once, also by a new leader.
     @Test
     void aLeaseThatHasEndedIsDueUntilItsKeysAreGone() {
-        clock.onTime(lease(1, 1_000));
+        clock.onUpdated(lease(1, 1_000));
         now = 1_000;
         assertThat(expired()).hasSize(1);
 
-        clock.onTime(lease(1, 1_000).withRemaining(0));
+        clock.onUpdated(lease(1, 1_000).withRemaining(0));
 
         assertThat(clock.due(TERM + 1, ALL)).containsExactly(new Remaining(1, 0, 0));
         assertThat(clock.ids()).isEmpty();
@@ -78,7 +78,7 @@ class LeaseClockTest {
     @Test
     void reportsNoMoreThanIsAskedFor() {
         for (var id = 1; id <= 5; id++) {
-            clock.onTime(lease(id, 10));
+            clock.onUpdated(lease(id, 10));
         }
         now = 10;
 
@@ -89,8 +89,8 @@ class LeaseClockTest {
     /// Nobody could renew anything while there was no leader.
     @Test
     void givesClientsTimeToRenewAfterAnElection() {
-        clock.onTime(lease(1, 1_000));
-        clock.onTime(lease(2, 100_000));
+        clock.onUpdated(lease(1, 1_000));
+        clock.onUpdated(lease(2, 100_000));
         now = 100_100;
 
         assertThat(clock.due(TERM + 1, ALL)).isEmpty();
@@ -106,9 +106,9 @@ class LeaseClockTest {
     @Test
     void aRecordedTimeShortensALeaseAndNeverLengthensIt() {
         var lease = lease(1, 600_000);
-        clock.onTime(lease);
-        clock.onTime(lease.withRemaining(10_000));
-        clock.onTime(lease.withRemaining(20_000));
+        clock.onUpdated(lease);
+        clock.onUpdated(lease.withRemaining(10_000));
+        clock.onUpdated(lease.withRemaining(20_000));
 
         now = 10_000;
         assertThat(expired()).hasSize(1);
@@ -116,13 +116,13 @@ class LeaseClockTest {
 
     @Test
     void recordsNowAndThenHowMuchTimeIsLeft() {
-        clock.onTime(lease(1, 900_000));
-        clock.onTime(lease(2, 300_500));
+        clock.onUpdated(lease(1, 900_000));
+        clock.onUpdated(lease(2, 300_500));
         now = 300_000;
 
         var recorded = new Remaining(1, 0, 600_000);
         assertThat(expired()).containsExactlyInAnyOrder(recorded, new Remaining(2, 0, 500));
-        clock.onTime(lease(1, 900_000).withRemaining(recorded.millis()));
+        clock.onUpdated(lease(1, 900_000).withRemaining(recorded.millis()));
         now = 599_999;
         assertThat(expired()).containsExactly(new Remaining(2, 0, 0));
         now = 600_000;
@@ -131,7 +131,7 @@ class LeaseClockTest {
 
     @Test
     void aSnapshotReplacesAllLeases() {
-        clock.onTime(lease(1, 1_000));
+        clock.onUpdated(lease(1, 1_000));
         clock.onRestored(List.of(lease(2, 2_000), lease(3, 1_500)));
 
         assertThat(clock.ids()).containsExactly(3L, 2L);

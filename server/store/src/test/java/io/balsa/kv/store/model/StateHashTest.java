@@ -5,20 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class StateHashTest {
-    private static KeyValue pair(String key, String value) {
+    private static KeyValue keyValue(String key, String value) {
         return KeyValue.created(Bytes.of(key), Bytes.of(value), 7, 0, 0);
     }
 
     @Test
     void tellsPairsApart() {
-        var pair = pair("ab", "c");
+        var keyValue = keyValue("ab", "c");
 
         assertThat(
                         new long[] {
-                            StateHash.of(pair),
-                            StateHash.of(pair("a", "bc")),
-                            StateHash.of(pair("ab", "d")),
-                            StateHash.of(pair.overwritten(Bytes.of("c"), 7, 0, 0)),
+                            StateHash.of(keyValue),
+                            StateHash.of(keyValue("a", "bc")),
+                            StateHash.of(keyValue("ab", "d")),
+                            StateHash.of(keyValue.overwritten(Bytes.of("c"), 7, 0, 0)),
                             StateHash.of(KeyValue.created(Bytes.of("ab"), Bytes.of("c"), 8, 0, 0))
                         })
                 .doesNotHaveDuplicates();
@@ -28,20 +28,20 @@ class StateHashTest {
     /// machines may be busy.
     @Test
     void costsNextToNothing() {
-        var old = pair("a key of 16 byte", "x".repeat(100));
+        var old = keyValue("a key of 16 byte", "x".repeat(100));
         var next = old.overwritten(old.value(), 8, 0, 0);
         var digest = 0L;
         var count = 10_000;
-        var quickest = Long.MAX_VALUE;
+        var fastest = Long.MAX_VALUE;
         for (var round = 0; round < 300; round++) {
-            var begun = System.nanoTime();
+            var start = System.nanoTime();
             for (var i = 0; i < count; i++) {
                 digest += StateHash.of(next) - StateHash.of(old);
             }
-            quickest = Math.min(quickest, (System.nanoTime() - begun) / count);
+            fastest = Math.min(fastest, (System.nanoTime() - start) / count);
         }
 
-        System.out.printf("a put: %d ns, digest %d%n", quickest, digest);
-        assertThat(quickest).isLessThan(10_000);
+        System.out.printf("a put: %d ns, digest %d%n", fastest, digest);
+        assertThat(fastest).isLessThan(10_000);
     }
 }

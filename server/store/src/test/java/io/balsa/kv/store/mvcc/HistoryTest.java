@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 class HistoryTest {
     /// A pair, and the revision that ended it.
-    private record Old(KeyValue pair, long end) {}
+    private record Old(KeyValue keyValue, long end) {}
 
     private final History history = new History();
     private final List<Old> all = new ArrayList<>();
@@ -58,7 +58,7 @@ class HistoryTest {
         var last = compacted;
         all.removeIf(old -> old.end() <= last);
         assertThat(history.bytes())
-                .isEqualTo(all.stream().mapToLong(old -> old.pair().heapBytes()).sum());
+                .isEqualTo(all.stream().mapToLong(old -> old.keyValue().heapBytes()).sum());
         history.compact(12_000);
         while (history.sweep()) {}
         assertThat(history.bytes()).isZero();
@@ -71,7 +71,7 @@ class HistoryTest {
             add(keys, revision);
         }
         var frozen = history.freeze();
-        var before = pairs(frozen, 4_000, KeyRange.ALL);
+        var before = keyValues(frozen, 4_000, KeyRange.ALL);
 
         for (var revision = 5_001L; revision < 10_000; revision++) {
             add(keys, revision);
@@ -82,8 +82,8 @@ class HistoryTest {
         }
 
         assertThat(before).isNotEmpty();
-        assertThat(pairs(frozen, 4_000, KeyRange.ALL)).isEqualTo(before);
-        assertThat(pairs(history.freeze(), 8_000, KeyRange.ALL)).hasSameSizeAs(before);
+        assertThat(keyValues(frozen, 4_000, KeyRange.ALL)).isEqualTo(before);
+        assertThat(keyValues(history.freeze(), 8_000, KeyRange.ALL)).hasSameSizeAs(before);
     }
 
     private void add(int keys, long revision) {
@@ -95,36 +95,37 @@ class HistoryTest {
 
     private void assertScansBack(Bytes key, long revision) {
         var shown = new ArrayList<Old>();
-        history.now().scanBack(key, revision, (pair, end) -> shown.add(new Old(pair, end)));
+        history.now().scanBack(key, revision, (keyValue, end) -> shown.add(new Old(keyValue, end)));
 
         assertThat(shown.reversed())
                 .isEqualTo(
                         all.stream()
-                                .filter(old -> old.end() > revision && old.pair().key().equals(key))
+                                .filter(old ->
+                                        old.end() > revision && old.keyValue().key().equals(key))
                                 .toList());
     }
 
     private void assertFinds(History.View view, long revision, KeyRange keys) {
         var expected =
                 all.stream()
-                        .filter(old -> old.pair().modRevision() <= revision)
-                        .filter(old -> old.end() > revision && keys.contains(old.pair().key()))
-                        .map(Old::pair)
+                        .filter(old -> old.keyValue().modRevision() <= revision)
+                        .filter(old -> old.end() > revision && keys.contains(old.keyValue().key()))
+                        .map(Old::keyValue)
                         .sorted(Comparator.comparing(KeyValue::key))
                         .toList();
 
-        assertThat(pairs(view, revision, keys)).isEqualTo(expected);
+        assertThat(keyValues(view, revision, keys)).isEqualTo(expected);
         assertThat(view.countMax(keys)).isGreaterThanOrEqualTo(expected.size());
     }
 
-    private static List<KeyValue> pairs(History.View view, long revision, KeyRange keys) {
-        var pairs = new ArrayList<KeyValue>();
+    private static List<KeyValue> keyValues(History.View view, long revision, KeyRange keys) {
+        var keyValues = new ArrayList<KeyValue>();
         var cursor = view.at(revision, keys);
-        for (var pair = cursor.next(); pair != null; pair = cursor.next()) {
-            if (pair.modRevision() <= revision) {
-                pairs.add(pair);
+        for (var keyValue = cursor.next(); keyValue != null; keyValue = cursor.next()) {
+            if (keyValue.modRevision() <= revision) {
+                keyValues.add(keyValue);
             }
         }
-        return pairs;
+        return keyValues;
     }
 }

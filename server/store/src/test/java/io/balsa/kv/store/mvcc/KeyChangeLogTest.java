@@ -48,7 +48,7 @@ class KeyChangeLogTest {
         log.compact(3);
 
         var withoutPrevious =
-                at.list().stream().map(change -> new KeyChange(change.pair(), null)).toList();
+                at.list().stream().map(change -> new KeyChange(change.keyValue(), null)).toList();
         assertThat(log.since(3, ALL))
                 .containsExactly(new RevisionChanges(3, withoutPrevious), after);
         assertThatThrownBy(() -> log.since(2, ALL))

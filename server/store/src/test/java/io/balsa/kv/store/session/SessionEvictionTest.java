@@ -62,7 +62,7 @@ class SessionEvictionTest {
         var large = opening("", "large", READS_LARGE);
 
         assertThat(apply(large)).isInstanceOf(PutResult.class);
-        assertRefused(large, Problem.SERIAL_FORGOTTEN);
+        assertRejected(large, Problem.SERIAL_FORGOTTEN);
         assertThat(apply(small)).isEqualTo(first);
     }
 
@@ -74,12 +74,12 @@ class SessionEvictionTest {
         for (var i = 0; i < 4; i++) {
             apply(opening("", "a" + i, PUT));
         }
-        assertRefused(write, Problem.SESSION_UNKNOWN);
+        assertRejected(write, Problem.SESSION_UNKNOWN);
 
         for (var i = 0; i < 4; i++) {
             apply(opening("", "b" + i, PUT));
         }
-        assertRefused(write, Problem.SESSION_NEEDS_REVISION);
+        assertRejected(write, Problem.SESSION_NEEDS_REVISION);
         var proven = new SessionSerial(Bytes.of("new"), 0, true, 0, store.store.revision());
         assertThat(apply(command("", PUT, proven))).isInstanceOf(PutResult.class);
     }
@@ -93,7 +93,7 @@ class SessionEvictionTest {
 
         apply(opening("", "s", NOTHING));
 
-        assertRefused(write, Problem.SESSION_UNKNOWN);
+        assertRejected(write, Problem.SESSION_UNKNOWN);
     }
 
     @Test
@@ -144,7 +144,7 @@ class SessionEvictionTest {
         return write;
     }
 
-    private void assertRefused(Command command, Problem problem) {
+    private void assertRejected(Command command, Problem problem) {
         var revision = store.store.revision();
         assertThat(apply(command)).isEqualTo(new Rejected(revision, problem));
     }

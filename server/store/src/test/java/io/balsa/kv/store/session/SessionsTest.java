@@ -60,7 +60,7 @@ class SessionsTest {
         put("a", 1);
         send("a", 2, true, 2);
 
-        assertThat(put("a", 1)).isEqualTo(refused(Problem.SERIAL_FORGOTTEN));
+        assertThat(put("a", 1)).isEqualTo(rejected(Problem.SERIAL_FORGOTTEN));
         assertThat(store.store.revision()).isEqualTo(3);
     }
 
@@ -75,7 +75,7 @@ class SessionsTest {
             put("a", serial);
         }
 
-        assertThat(put("a", 1)).isEqualTo(refused(Problem.SERIAL_FORGOTTEN));
+        assertThat(put("a", 1)).isEqualTo(rejected(Problem.SERIAL_FORGOTTEN));
         put("a", 2);
         assertThat(store.store.revision()).isEqualTo(5);
     }
@@ -87,23 +87,23 @@ class SessionsTest {
         put("a", 2);
         put("c", 1);
 
-        assertThat(send("b", 2, false, 0)).isEqualTo(refused(Problem.SESSION_UNKNOWN));
+        assertThat(send("b", 2, false, 0)).isEqualTo(rejected(Problem.SESSION_UNKNOWN));
         put("a", 1);
         assertThat(store.store.revision()).isEqualTo(5);
     }
 
     @Test
     void aSessionThatNobodyOpenedIsUnknown() {
-        assertThat(send("a", 1, false, 0)).isEqualTo(refused(Problem.SESSION_UNKNOWN));
+        assertThat(send("a", 1, false, 0)).isEqualTo(rejected(Problem.SESSION_UNKNOWN));
         assertThat(store.store.revision()).isEqualTo(1);
     }
 
     @Test
     void aSessionNeedsANameOfBoundedLengthAndSerialsThatAreNotNegative() {
-        assertThat(put("", 1)).isEqualTo(refused(Problem.BAD_SESSION));
-        assertThat(put("x".repeat(65), 1)).isEqualTo(refused(Problem.BAD_SESSION));
-        assertThat(put("a", Long.MAX_VALUE)).isEqualTo(refused(Problem.BAD_SESSION));
-        assertThat(put("a", -1)).isEqualTo(refused(Problem.BAD_SESSION));
+        assertThat(put("", 1)).isEqualTo(rejected(Problem.BAD_SESSION));
+        assertThat(put("x".repeat(65), 1)).isEqualTo(rejected(Problem.BAD_SESSION));
+        assertThat(put("a", Long.MAX_VALUE)).isEqualTo(rejected(Problem.BAD_SESSION));
+        assertThat(put("a", -1)).isEqualTo(rejected(Problem.BAD_SESSION));
         assertThat(store.store.revision()).isEqualTo(1);
     }
 
@@ -125,7 +125,7 @@ class SessionsTest {
                 new SessionSerial(Bytes.of(session), serial, opens, acknowledgedBelow));
     }
 
-    private Rejected refused(Problem problem) {
+    private Rejected rejected(Problem problem) {
         return new Rejected(store.store.revision(), problem);
     }
 }

@@ -86,9 +86,9 @@ class MutatedStateTest {
         var intact = snapshot();
         new KvStore().restore(new ByteArrayInputStream(intact));
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-        var refused = 0;
+        var rejected = 0;
         var read = 0;
-        while (System.nanoTime() < end || refused < 100) {
+        while (System.nanoTime() < end || rejected < 100) {
             var bytes = mutated(intact);
             try {
                 new KvStore().restore(new ByteArrayInputStream(bytes));
@@ -96,7 +96,7 @@ class MutatedStateTest {
                         .merge(() -> new ByteArrayInputStream(bytes), new ByteArrayOutputStream());
                 read++;
             } catch (IOException expected) {
-                refused++;
+                rejected++;
             }
         }
         assertThat(read).isPositive();

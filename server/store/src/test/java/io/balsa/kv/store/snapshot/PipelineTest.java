@@ -23,7 +23,7 @@ class PipelineTest {
     void keepsTheOrder() throws IOException {
         for (var count : List.of(0, 1, 1024, MANY)) {
             taken.clear();
-            Pipeline.of(taker -> pass(count, taker)).forEach(this::take);
+            Pipeline.of(consumer -> pass(count, consumer)).forEach(this::take);
             assertThat(taken)
                     .containsExactlyElementsOf(LongStream.range(0, count).boxed().toList());
         }
@@ -31,10 +31,10 @@ class PipelineTest {
 
     @Test
     void throwsWhatTheConsumerThrew() {
-        var pipeline = Pipeline.of(taker -> pass(MANY, taker));
+        var pipeline = Pipeline.of(consumer -> pass(MANY, consumer));
         assertThatThrownBy(() ->
-                        pipeline.forEach(pair -> {
-                            take(pair);
+                        pipeline.forEach(keyValue -> {
+                            take(keyValue);
                             if (taken.size() == MANY / 2) {
                                 throw new IllegalArgumentException("half");
                             }
@@ -47,21 +47,21 @@ class PipelineTest {
     @Test
     void leavesTheConsumerAloneWhenItEnds() {
         var pipeline =
-                Pipeline.of(taker -> {
-                    pass(MANY, taker);
+                Pipeline.of(consumer -> {
+                    pass(MANY, consumer);
                     throw new IOException("the disk is gone");
                 });
         assertThatThrownBy(() -> pipeline.forEach(this::take)).hasMessage("the disk is gone");
         assertThat(taken).hasSizeBetween(MANY - 1024, MANY);
     }
 
-    private void take(KeyValue pair) {
-        taken.add(pair.modRevision());
+    private void take(KeyValue keyValue) {
+        taken.add(keyValue.modRevision());
     }
 
-    private static void pass(int count, Consumer<KeyValue> taker) {
+    private static void pass(int count, Consumer<KeyValue> consumer) {
         LongStream.range(0, count)
                 .mapToObj(i -> new KeyValue(Bytes.of("key"), Bytes.EMPTY, i, i, 1))
-                .forEach(taker);
+                .forEach(consumer);
     }
 }

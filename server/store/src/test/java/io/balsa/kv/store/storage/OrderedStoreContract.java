@@ -118,7 +118,7 @@ public abstract class OrderedStoreContract {
             }
             store.removeAll(new KeyRange(key(100), key(100 + random.nextInt(1_500))));
             map.subMap(key(100), key(1_600)).clear();
-            scan(KeyRange.ALL).forEach(pair -> map.put(pair.key(), pair));
+            scan(KeyRange.ALL).forEach(keyValue -> map.put(keyValue.key(), keyValue));
 
             var kept = new ArrayList<KeyValue>();
             frozen.scan(KeyRange.ALL, kept::add);
@@ -140,8 +140,8 @@ public abstract class OrderedStoreContract {
             assertThat(store.countUntil(revision, range))
                     .isEqualTo(
                             map.values().stream()
-                                    .filter(pair -> range.contains(pair.key()))
-                                    .filter(pair -> pair.modRevision() <= revision)
+                                    .filter(keyValue -> range.contains(keyValue.key()))
+                                    .filter(keyValue -> keyValue.modRevision() <= revision)
                                     .count());
         }
     }
@@ -175,11 +175,11 @@ public abstract class OrderedStoreContract {
     }
 
     private void put(int number) {
-        var pair =
+        var keyValue =
                 KeyValue.created(
                         key(number), Bytes.of("v".repeat(number % 5)), map.size() + 2, 0, 0);
-        store.put(pair);
-        map.put(pair.key(), pair);
+        store.put(keyValue);
+        map.put(keyValue.key(), keyValue);
     }
 
     private void remove(int number) {

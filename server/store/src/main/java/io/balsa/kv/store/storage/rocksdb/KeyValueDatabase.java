@@ -4,7 +4,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.storage.OrderedKeyValues.Visitor;
-import io.balsa.kv.store.storage.rocksdb.SectionList.PairMeasure;
+import io.balsa.kv.store.storage.rocksdb.SectionList.KeyValueMeasure;
 
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -70,8 +70,8 @@ final class KeyValueDatabase implements AutoCloseable {
         this.parts = parts;
     }
 
-    /// @param folder empty or missing
-    static KeyValueDatabase create(Path folder, boolean compresses) throws IOException {
+    /// @param directory empty or missing
+    static KeyValueDatabase create(Path directory, boolean compresses) throws IOException {
         RocksDB.loadLibrary();
         var cache = new LRUCache(CACHE_BYTES);
         var filter = new BloomFilter(FILTER_BITS);
@@ -95,7 +95,7 @@ final class KeyValueDatabase implements AutoCloseable {
         var reading = new ReadOptions();
         var parts = new ArrayList<RocksObject>(List.of(reading, unlogged, options, filter, cache));
         try {
-            var rocks = RocksDB.open(options, folder.toString());
+            var rocks = RocksDB.open(options, directory.toString());
             return new KeyValueDatabase(rocks, unlogged, reading, parts);
         } catch (RocksDBException failure) {
             parts.forEach(RocksObject::close);
@@ -105,20 +105,20 @@ final class KeyValueDatabase implements AutoCloseable {
 
     /// What a failing disk lets fail.
     @FunctionalInterface
-    private interface Deed<T extends @Nullable Object> {
+    private interface RocksCall<T extends @Nullable Object> {
         T run() throws RocksDBException;
     }
 
     /// Keeps the database open meanwhile.
     ///
     /// @throws UncheckedIOException when the disk fails or is full; the member stops then
-    private <T extends @Nullable Object> T use(Deed<T> deed) {
+    private <T extends @Nullable Object> T use(RocksCall<T> call) {
         lock.readLock().lock();
         try {
             if (isClosed) {
                 throw new IllegalStateException("the store is closed");
             }
-            return deed.run();
+            return call.run();
         } catch (RocksDBException failure) {
             throw new UncheckedIOException(
                     new IOException("RocksDB: " + failure.getMessage(), failure));
@@ -131,7 +131,7 @@ final class KeyValueDatabase implements AutoCloseable {
     @Nullable KeyValue get(Bytes key, @Nullable View view) {
         try {
             var value = use(() -> rocks.get(options(view), key.array()));
-            return value == null ? null : pair(key, value);
+            return value == null ? null : keyValue(key, value);
         } finally {
             Reference.reachabilityFence(view);
         }
@@ -141,7 +141,7 @@ final class KeyValueDatabase implements AutoCloseable {
         return view == null ? reading : view.options;
     }
 
-    private static KeyValue pair(Bytes key, byte[] stored) {
+    private static KeyValue keyValue(Bytes key, byte[] stored) {
         var header = ByteBuffer.wrap(stored);
         return new KeyValue(
                 key,
@@ -153,21 +153,21 @@ final class KeyValueDatabase implements AutoCloseable {
                 header.getInt());
     }
 
-    private static byte[] stored(KeyValue pair) {
-        return ByteBuffer.allocate(HEADER_BYTES + pair.value().size())
-                .putLong(pair.createRevision())
-                .putLong(pair.modRevision())
-                .putLong(pair.version())
-                .putLong(pair.lease())
-                .putInt(pair.place())
-                .put(pair.value().array())
+    private static byte[] stored(KeyValue keyValue) {
+        return ByteBuffer.allocate(HEADER_BYTES + keyValue.value().size())
+                .putLong(keyValue.createRevision())
+                .putLong(keyValue.modRevision())
+                .putLong(keyValue.version())
+                .putLong(keyValue.lease())
+                .putInt(keyValue.subRevision())
+                .put(keyValue.value().array())
                 .array();
     }
 
-    void put(KeyValue pair) {
+    void put(KeyValue keyValue) {
         use(() -> {
-            rocks.put(unlogged, pair.key().array(), stored(pair));
-            return pair;
+            rocks.put(unlogged, keyValue.key().array(), stored(keyValue));
+            return keyValue;
         });
     }
 
@@ -187,17 +187,20 @@ final class KeyValueDatabase implements AutoCloseable {
     }
 
     void scan(KeyRange keys, @Nullable View view, Visitor visitor) {
-        iterate(keys, view, (key, pairs) -> visitor.visit(pair(Bytes.owning(key), pairs.value())));
+        iterate(
+                keys,
+                view,
+                (key, iterator) -> visitor.visit(keyValue(Bytes.owning(key), iterator.value())));
     }
 
-    long measure(KeyRange keys, @Nullable View view, PairMeasure measure) {
+    long measure(KeyRange keys, @Nullable View view, KeyValueMeasure measure) {
         var sum = new long[1];
         var header = new byte[HEADER_BYTES];
         iterate(
                 keys,
                 view,
-                (key, pairs) -> {
-                    var bytes = pairs.value(header) - HEADER_BYTES + key.length;
+                (key, iterator) -> {
+                    var bytes = iterator.value(header) - HEADER_BYTES + key.length;
                     sum[0] += measure.of(ByteBuffer.wrap(header).getLong(Long.BYTES), bytes);
                     return true;
                 });
@@ -208,18 +211,20 @@ final class KeyValueDatabase implements AutoCloseable {
     @FunctionalInterface
     private interface Step {
         /// Returns true to go on.
-        boolean look(byte[] key, RocksIterator pairs);
+        boolean visit(byte[] key, RocksIterator iterator);
     }
 
     private void iterate(KeyRange keys, @Nullable View view, Step step) {
         use(() -> {
-            try (var pairs = rocks.newIterator(options(view))) {
+            try (var iterator = rocks.newIterator(options(view))) {
                 var isMore = true;
-                for (pairs.seek(keys.key().array()); isMore && pairs.isValid(); pairs.next()) {
-                    var key = pairs.key();
-                    isMore = keys.contains(Bytes.owning(key)) && step.look(key, pairs);
+                for (iterator.seek(keys.key().array());
+                        isMore && iterator.isValid();
+                        iterator.next()) {
+                    var key = iterator.key();
+                    isMore = keys.contains(Bytes.owning(key)) && step.visit(key, iterator);
                 }
-                pairs.status();
+                iterator.status();
                 return keys;
             } finally {
                 Reference.reachabilityFence(view);

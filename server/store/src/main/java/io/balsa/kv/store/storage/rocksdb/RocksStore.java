@@ -26,7 +26,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
     private long digest;
 
     /// Of all pairs so far, also those that are gone.
-    private volatile long largestPair;
+    private volatile long largestKeyValue;
 
     /// The present pairs, if somebody asked for them since the latest change.
     private @Nullable View frozen;
@@ -44,9 +44,9 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
 
     /// Creates an empty store. It is of no use after a restart.
     ///
-    /// @param folder empty or missing
-    public static RocksStore create(Path folder, boolean compresses) throws IOException {
-        return new RocksStore(KeyValueDatabase.create(folder, compresses));
+    /// @param directory empty or missing
+    public static RocksStore create(Path directory, boolean compresses) throws IOException {
+        return new RocksStore(KeyValueDatabase.create(directory, compresses));
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
 
     @Override
     public long largestKeyValueOnDisk() {
-        return largestPair;
+        return largestKeyValue;
     }
 
     @Override
@@ -88,37 +88,37 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
     }
 
     @Override
-    long measure(KeyRange keys, PairMeasure measure) {
+    long measure(KeyRange keys, KeyValueMeasure measure) {
         return database.measure(keys, null, measure);
     }
 
     @Override
-    public void put(KeyValue pair) {
-        var old = get(pair.key());
+    public void put(KeyValue keyValue) {
+        var old = get(keyValue.key());
         frozen = null;
         latest = null;
-        database.put(pair);
-        latest = pair;
+        database.put(keyValue);
+        latest = keyValue;
         if (old != null) {
             discount(old);
         }
         size++;
-        bytes += pair.bytes();
-        if (pair.bytes() > largestPair) {
-            largestPair = pair.bytes();
+        bytes += keyValue.bytes();
+        if (keyValue.bytes() > largestKeyValue) {
+            largestKeyValue = keyValue.bytes();
         }
-        digest += StateHash.of(pair);
+        digest += StateHash.of(keyValue);
         if (sections.isEmpty()) {
             sections.add(Section.beginningAt(Bytes.EMPTY));
         }
-        if (pair.key().compareTo(greatest) > 0) {
-            greatest = pair.key();
+        if (keyValue.key().compareTo(greatest) > 0) {
+            greatest = keyValue.key();
             if (sections.getLast().isHalfFull()) { // To split it later, it would have to be read.
                 sections.add(Section.beginningAt(greatest));
             }
         }
-        var index = indexOfSection(pair.key());
-        var section = sections.get(index).with(pair);
+        var index = indexOfSection(keyValue.key());
+        var section = sections.get(index).with(keyValue);
         sections.set(index, section);
         if (section.isFull()) {
             split(index);
@@ -139,11 +139,11 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         var parts = new ArrayList<Section>(List.of(Section.beginningAt(whole.first())));
         scan(
                 range(index),
-                pair -> {
+                keyValue -> {
                     if (parts.size() == 1 && 2 * parts.getFirst().size() >= whole.size()) {
-                        parts.add(Section.beginningAt(pair.key()));
+                        parts.add(Section.beginningAt(keyValue.key()));
                     }
-                    parts.set(parts.size() - 1, parts.getLast().with(pair));
+                    parts.set(parts.size() - 1, parts.getLast().with(keyValue));
                     return true;
                 });
         sections.remove(index);
@@ -161,9 +161,9 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
             var first = sections.isEmpty() ? 0 : indexOfSection(keys.key());
             scan(
                     keys,
-                    pair -> {
-                        database.delete(batch, pair.key());
-                        discount(pair);
+                    keyValue -> {
+                        database.delete(batch, keyValue.key());
+                        discount(keyValue);
                         return true;
                     });
             if (batch.count() > 0) {
@@ -181,7 +181,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         while (index < sections.size()
                 && (index <= first + 1 || isReached(sections.get(index).first(), keys))) {
             var before = sections.get(index - 1);
-            if (before.hasRoomFor(sections.get(index))) {
+            if (before.hasCapacityFor(sections.get(index))) {
                 sections.set(index - 1, before.joinedWith(sections.remove(index)));
             } else {
                 index++;
@@ -235,7 +235,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         }
 
         @Override
-        long measure(KeyRange keys, PairMeasure measure) {
+        long measure(KeyRange keys, KeyValueMeasure measure) {
             return database.measure(keys, view, measure);
         }
     }

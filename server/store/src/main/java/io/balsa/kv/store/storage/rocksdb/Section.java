@@ -8,31 +8,34 @@ import io.balsa.kv.store.model.KeyValue;
 /// @param first no key of the section is before this one
 /// @param newest no pair of the section is newer than this revision
 record Section(Bytes first, long size, long bytes, long newest) {
-    private static final int PAIRS_MAX = 256;
+    private static final int KEYS_MAX = 256;
 
     static Section beginningAt(Bytes first) {
         return new Section(first, 0, 0, 0);
     }
 
     boolean isFull() {
-        return size == PAIRS_MAX;
+        return size == KEYS_MAX;
     }
 
     boolean isHalfFull() {
-        return size >= PAIRS_MAX / 2;
+        return size >= KEYS_MAX / 2;
     }
 
-    boolean hasRoomFor(Section next) {
-        return size + next.size <= PAIRS_MAX / 2;
+    boolean hasCapacityFor(Section next) {
+        return size + next.size <= KEYS_MAX / 2;
     }
 
-    Section with(KeyValue pair) {
+    Section with(KeyValue keyValue) {
         return new Section(
-                first, size + 1, bytes + pair.bytes(), Math.max(newest, pair.modRevision()));
+                first,
+                size + 1,
+                bytes + keyValue.bytes(),
+                Math.max(newest, keyValue.modRevision()));
     }
 
-    Section without(KeyValue pair) {
-        return new Section(first, size - 1, bytes - pair.bytes(), newest);
+    Section without(KeyValue keyValue) {
+        return new Section(first, size - 1, bytes - keyValue.bytes(), newest);
     }
 
     Section joinedWith(Section next) {

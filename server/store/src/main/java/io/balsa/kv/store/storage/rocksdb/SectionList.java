@@ -21,11 +21,11 @@ abstract class SectionList implements LatestKeyValues {
 
     /// Passes the revision and the size of each pair of a range to `measure`, and adds up what it
     /// returns. Does not read the values.
-    abstract long measure(KeyRange keys, PairMeasure measure);
+    abstract long measure(KeyRange keys, KeyValueMeasure measure);
 
     /// What a pair contributes to a sum.
     @FunctionalInterface
-    interface PairMeasure {
+    interface KeyValueMeasure {
         /// What one pair contributes.
         ///
         /// @param bytes of key and value
@@ -50,10 +50,10 @@ abstract class SectionList implements LatestKeyValues {
                 (modRevision, _) -> modRevision <= revision ? 1 : 0);
     }
 
-    private long sum(KeyRange keys, ToLongFunction<Section> whole, PairMeasure each) {
+    private long sum(KeyRange keys, ToLongFunction<Section> whole, KeyValueMeasure each) {
         if (keys.isSingle()) {
-            var pair = get(keys.key());
-            return pair == null ? 0 : each.of(pair.modRevision(), pair.bytes());
+            var keyValue = get(keys.key());
+            return keyValue == null ? 0 : each.of(keyValue.modRevision(), keyValue.bytes());
         }
         if (keys.isEmpty() || sections.isEmpty()) {
             return 0;
@@ -89,10 +89,10 @@ abstract class SectionList implements LatestKeyValues {
     private KeyRange common(int index, KeyRange keys) {
         var range = range(index);
         var first = range.key().compareTo(keys.key()) < 0 ? keys.key() : range.key();
-        var isOver =
+        var isClipped =
                 range.isUnbounded()
                         || (!keys.isUnbounded() && keys.end().compareTo(range.end()) < 0);
-        return new KeyRange(first, isOver ? keys.end() : range.end());
+        return new KeyRange(first, isClipped ? keys.end() : range.end());
     }
 
     /// The section in which `key` is or belongs.

@@ -18,13 +18,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 class RocksStoreTest extends OrderedStoreContract {
-    @TempDir private Path folder;
-    private @Nullable RocksStore pairs;
+    @TempDir private Path directory;
+    private @Nullable RocksStore keyValues;
 
     @Override
     protected OrderedStore create() throws IOException {
-        pairs = RocksStore.create(folder.resolve("pairs"), true);
-        return pairs;
+        keyValues = RocksStore.create(directory.resolve("pairs"), true);
+        return keyValues;
     }
 
     @Override
@@ -34,12 +34,12 @@ class RocksStoreTest extends OrderedStoreContract {
 
     @AfterEach
     void close() {
-        requireNonNull(pairs).close();
+        requireNonNull(keyValues).close();
     }
 
     @Test
     void isReadByNobodyOnceItIsClosed() {
-        var frozen = requireNonNull(pairs).freeze();
+        var frozen = requireNonNull(keyValues).freeze();
         close();
         assertThatThrownBy(() -> frozen.get(Bytes.of("a"))).hasMessageContaining("closed");
         assertThatThrownBy(() -> frozen.scan(KeyRange.ALL, _ -> true))
