@@ -27,7 +27,7 @@ public record Lease(long id, long ttlMillis, long remainingMillis, long renewals
     }
 
     /// The same after its end.
-    public Lease ended() {
+    public Lease revoked() {
         return withRemaining(0);
     }
 

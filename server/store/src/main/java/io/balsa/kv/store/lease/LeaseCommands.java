@@ -65,7 +65,7 @@ public final class LeaseCommands {
             if (leases.nextKey(lease.id(), Bytes.EMPTY) == null) {
                 leases.remove(lease.id());
             } else {
-                leases.set(lease.ended());
+                leases.set(lease.revoked());
             }
             store.commit();
         }
