@@ -117,7 +117,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
 
     private RangeResponse page(RangeResult range) {
         var page = RangeResponse.newBuilder().setHeader(header(range.revision()));
-        range.pairs().forEach(pair -> page.addKvs(pair(pair)));
+        range.keyValues().forEach(pair -> page.addKvs(pair(pair)));
         return page.setCount(range.count()).build();
     }
 
@@ -205,7 +205,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                         new Span(request.getMinCreateRevision(), request.getMaxCreateRevision())),
                 isSorted ? new Sort(SortBy.CREATE_REVISION, Order.DESCENDING) : Sort.NONE,
                 request.getLimit(),
-                Projection.PAIRS);
+                Projection.KEY_VALUES);
     }
 
     private TxnResponse txn(TxnResult result) {

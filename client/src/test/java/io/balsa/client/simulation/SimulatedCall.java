@@ -208,7 +208,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             for (var change : each.list()) {
                 if (keys.contains(change.key())) {
                     var type = change.isDelete() ? Event.EventType.DELETE : Event.EventType.PUT;
-                    var pair = MemberApi.pair(change.pair());
+                    var pair = MemberApi.pair(change.keyValue());
                     response.addEvents(Event.newBuilder().setType(type).setKv(pair));
                 }
             }

@@ -91,7 +91,7 @@ class MutatedInputsTest {
                                     file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL)) {
                         var _ = backup.auth();
                         var _ = backup.leases();
-                        backup.pairs(_ -> {});
+                        backup.keyValues(_ -> {});
                         backup.changes(_ -> {});
                     } finally {
                         Files.delete(file);

@@ -212,7 +212,7 @@ public final class SnapshotRestore {
         }
 
         @Override
-        public void pairs(Consumer<KeyValue> taker) throws IOException {
+        public void keyValues(Consumer<KeyValue> taker) throws IOException {
             keyValuesAt(compactedRevision(), taker);
         }
 

@@ -100,7 +100,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
     private void checkEnds(KvStore store, Set<Long> present) {
         for (var holder : holders) {
             var lease = store.lease(holder.id);
-            if (lease != null && !lease.hasEnded()) {
+            if (lease != null && !lease.isRevoked()) {
                 present.add(holder.id);
             } else if (present.remove(holder.id)) {
                 holder.onEnd();

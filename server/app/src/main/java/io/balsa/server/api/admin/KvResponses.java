@@ -52,13 +52,13 @@ final class KvResponses {
 
     private static GetResult get(RangeResult result) {
         var answer = GetResult.newBuilder();
-        result.pairs().stream().findFirst().ifPresent(found -> answer.setKv(pair(found)));
+        result.keyValues().stream().findFirst().ifPresent(found -> answer.setKv(pair(found)));
         return answer.build();
     }
 
     private static HistoryResult history(RangeResult result) {
         return HistoryResult.newBuilder()
-                .addAllChanges(pairs(result.pairs()))
+                .addAllChanges(pairs(result.keyValues()))
                 .setMore(result.more())
                 .build();
     }

@@ -159,6 +159,6 @@ final class EtcdRequests {
         if (request.getCountOnly()) {
             return Projection.COUNT;
         }
-        return request.getKeysOnly() ? Projection.KEYS : Projection.PAIRS;
+        return request.getKeysOnly() ? Projection.KEYS : Projection.KEY_VALUES;
     }
 }

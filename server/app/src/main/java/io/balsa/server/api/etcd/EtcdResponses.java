@@ -44,7 +44,7 @@ final class EtcdResponses {
                         .setHeader(header)
                         .setMore(result.more())
                         .setCount(result.count());
-        result.pairs().forEach(pair -> answer.addKvs(EtcdMessages.keyValue(pair)));
+        result.keyValues().forEach(pair -> answer.addKvs(EtcdMessages.keyValue(pair)));
         return answer.build();
     }
 

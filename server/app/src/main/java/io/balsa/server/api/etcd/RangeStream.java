@@ -114,7 +114,7 @@ final class RangeStream {
         if (first == null) {
             first = answer;
         }
-        isOver = !piece.more() || piece.pairs().size() == rest.limit();
+        isOver = !piece.more() || piece.keyValues().size() == rest.limit();
         client.send(
                 RangeStreamResponse.newBuilder()
                         .setRangeResponse(isOver ? last(first, piece) : pairs(piece))
@@ -122,7 +122,7 @@ final class RangeStream {
         if (isOver) {
             client.complete();
         } else {
-            goOnAfter(piece.pairs(), first.result().revision());
+            goOnAfter(piece.keyValues(), first.result().revision());
         }
     }
 
@@ -130,13 +130,13 @@ final class RangeStream {
         var begun = (RangeResult) first.result();
         return EtcdResponses.range(
                 headers.of(first.term(), begun.revision()),
-                new RangeResult(begun.revision(), piece.pairs(), piece.more(), begun.count()));
+                new RangeResult(begun.revision(), piece.keyValues(), piece.more(), begun.count()));
     }
 
     private static RangeResponse pairs(RangeResult piece) {
         return EtcdResponses.range(
                         ResponseHeader.getDefaultInstance(),
-                        new RangeResult(0, piece.pairs(), false, 0))
+                        new RangeResult(0, piece.keyValues(), false, 0))
                 .toBuilder()
                 .clearHeader()
                 .build();

@@ -45,7 +45,7 @@ public final class WatchResponses {
     ///
     /// @param previous add what the key was before
     public static byte[] encode(KeyChange change, boolean previous) {
-        var event = Event.newBuilder().setKv(EtcdMessages.keyValue(change.pair()));
+        var event = Event.newBuilder().setKv(EtcdMessages.keyValue(change.keyValue()));
         if (change.isDelete()) {
             event.setType(EventType.DELETE);
         }

@@ -35,10 +35,11 @@ record SingleKey(StoreRequests requests) {
     }
 
     private static HttpResponse value(String key, RangeResult result) {
-        if (result.pairs().isEmpty()) {
+        if (result.keyValues().isEmpty()) {
             return HttpResponse.error(404, "Key '%s' not found".formatted(key));
         }
-        var value = Base64.getEncoder().encodeToString(result.pairs().getFirst().value().array());
+        var value =
+                Base64.getEncoder().encodeToString(result.keyValues().getFirst().value().array());
         return Json.response(200, body -> body.put("value", value));
     }
 

@@ -107,7 +107,7 @@ public final class Leases {
         this.limits = limits;
         this.clock = clock;
         this.renewals = new LeaseRenewalBatcher(store, tasks);
-        this.quota = new LeaseQuota(limits.leasesMax(), clock::knows, System::nanoTime);
+        this.quota = new LeaseQuota(limits.leasesMax(), clock::contains, System::nanoTime);
     }
 
     /// Serves leases, and has those revoked that have expired.
@@ -239,7 +239,7 @@ public final class Leases {
 
     private @Nullable Status status(KvStore replica, long id, int keysMax) {
         var lease = replica.lease(id);
-        return lease == null || lease.hasEnded()
+        return lease == null || lease.isRevoked()
                 ? null
                 : new Status(
                         lease.ttlMillis(),

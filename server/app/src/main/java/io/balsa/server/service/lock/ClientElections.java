@@ -125,7 +125,7 @@ public final class ClientElections {
 
     /// The leader according to [#first]; null if there is none.
     static @Nullable Leader leader(StoreAnswer answer) {
-        var first = ((RangeResult) answer.result()).pairs();
+        var first = ((RangeResult) answer.result()).keyValues();
         return first.isEmpty()
                 ? null
                 : new Leader(answer.term(), answer.result().revision(), first.getFirst());

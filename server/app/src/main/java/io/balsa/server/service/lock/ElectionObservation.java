@@ -121,7 +121,7 @@ public final class ElectionObservation implements WatchClient {
             }
             var change = event.change();
             if (hasLeader && !change.isDelete()) {
-                observer.onLeader(new Leader(elections.term(), revision, change.pair()));
+                observer.onLeader(new Leader(elections.term(), revision, change.keyValue()));
             } else {
                 readAfter(watcher.id());
             }

@@ -139,7 +139,7 @@ public final class LockAttempt {
                     if (result.succeeded()) {
                         onWritten(present, result.revision());
                     } else {
-                        var found = ((RangeResult) result.results().getFirst()).pairs();
+                        var found = ((RangeResult) result.results().getFirst()).keyValues();
                         write(value, found.isEmpty() ? null : found.getFirst());
                     }
                 });
@@ -171,7 +171,7 @@ public final class LockAttempt {
         then(
                 locks.readInTurn(call, query, consistency),
                 answer -> {
-                    var last = ((RangeResult) answer.result()).pairs();
+                    var last = ((RangeResult) answer.result()).keyValues();
                     if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
                         fail(LockFailure.lostKey());
                     } else if (last.size() == 1) {

@@ -39,7 +39,7 @@ public record StoreAnswer(EntryId at, KvResult result) {
     private static long cost(KvResult result) {
         return PART_BYTES
                 + switch (result) {
-                    case RangeResult range -> cost(range.pairs());
+                    case RangeResult range -> cost(range.keyValues());
                     case DeleteResult delete -> cost(delete.previous());
                     case TxnResult txn -> txn.results().stream().mapToLong(StoreAnswer::cost).sum();
                     case PutResult(_, var previous) -> previous == null ? 0 : previous.bytes();

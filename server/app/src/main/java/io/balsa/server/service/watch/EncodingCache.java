@@ -25,13 +25,13 @@ final class EncodingCache implements EventEncoder {
 
     @Override
     public byte[] encode(KeyChange change, boolean previous) {
-        var encoded = (previous ? withPrevious : plain).get(change.pair());
+        var encoded = (previous ? withPrevious : plain).get(change.keyValue());
         if (encoded == null) {
             if (bytes > BYTES_MAX) {
                 clear();
             }
             encoded = encoder.encode(change, previous);
-            (previous ? withPrevious : plain).put(change.pair(), encoded);
+            (previous ? withPrevious : plain).put(change.keyValue(), encoded);
             bytes += ENTRY_BYTES + encoded.length;
         }
         return encoded;

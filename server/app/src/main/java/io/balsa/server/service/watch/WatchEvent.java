@@ -46,7 +46,7 @@ public final class WatchEvent {
     }
 
     long revision() {
-        return change.pair().modRevision();
+        return change.keyValue().modRevision();
     }
 
     /// About how large it is for clients.
@@ -56,7 +56,7 @@ public final class WatchEvent {
         var before = change.previous();
         return BYTES
                 + change.key().size()
-                + change.pair().value().size()
+                + change.keyValue().value().size()
                 + (previous && before != null ? change.key().size() + before.value().size() : 0L);
     }
 

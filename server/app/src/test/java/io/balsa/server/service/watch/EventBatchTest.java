@@ -52,7 +52,7 @@ class EventBatchTest {
                 0,
                 (change, _) -> {
                     encodings++;
-                    return (change.pair().modRevision() + ",").getBytes(StandardCharsets.UTF_8);
+                    return (change.keyValue().modRevision() + ",").getBytes(StandardCharsets.UTF_8);
                 });
     }
 }

@@ -392,7 +392,9 @@ class WatchHubTest {
     }
 
     private List<Long> revisions(long watchId) {
-        return client.shown(watchId).stream().map(change -> change.pair().modRevision()).toList();
+        return client.shown(watchId).stream()
+                .map(change -> change.keyValue().modRevision())
+                .toList();
     }
 
     private static List<Long> range(long first, long last) {

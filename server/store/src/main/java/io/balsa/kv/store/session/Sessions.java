@@ -66,7 +66,7 @@ public final class Sessions {
     ///
     /// @param revision the store's revision before the command
     /// @param execution applies the command
-    public LazyResult answer(
+    public LazyResult applyOnce(
             String owner, Execute command, long revision, Supplier<LazyResult> execution) {
         var serial = command.sessionSerial();
         if (serial == null) {
@@ -95,7 +95,7 @@ public final class Sessions {
         return response;
     }
 
-    /// Would [#answer] apply the command? Changes nothing.
+    /// Would [#applyOnce] apply the command? Changes nothing.
     public boolean isNew(String owner, Execute command) {
         var serial = command.sessionSerial();
         if (serial == null) {

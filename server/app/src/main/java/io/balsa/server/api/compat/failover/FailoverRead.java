@@ -27,7 +27,7 @@ record FailoverRead(StoreRequests requests) implements HttpApi.Route {
     }
 
     private static HttpResponse form(KvResult result) {
-        var pairs = ((RangeResult) result).pairs();
+        var pairs = ((RangeResult) result).keyValues();
         return Json.response(
                 200,
                 body -> {

@@ -69,7 +69,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
                 body -> {
                     describe(state, body);
                     body.put("revision", range.revision());
-                    var complete = describe(range.pairs(), body.putObject("kv"));
+                    var complete = describe(range.keyValues(), body.putObject("kv"));
                     body.put("kv_truncated", range.more() || !complete);
                 });
     }

@@ -68,7 +68,7 @@ record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
     }
 
     private HttpResponse answer(KvResult result) {
-        var pairs = ((RangeResult) result).pairs();
+        var pairs = ((RangeResult) result).keyValues();
         return Json.response(
                 200, body -> form.fill(body, pairs.isEmpty() ? null : pairs.getFirst()));
     }

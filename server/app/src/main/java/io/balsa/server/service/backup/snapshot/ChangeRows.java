@@ -35,7 +35,7 @@ final class ChangeRows implements Closeable {
     /// All rows.
     static ChangeRows of(StoreContent content, SortSpace space) throws IOException {
         return new ChangeRows(
-                content, content.revision(), SortedPairs.of(content::pairs, ORDER, space));
+                content, content.revision(), SortedPairs.of(content::keyValues, ORDER, space));
     }
 
     /// The rows that etcd hashes for a revision: of what was compacted, only the pairs that are
@@ -57,7 +57,7 @@ final class ChangeRows implements Closeable {
                     }
                 });
         if (isEmpty[0]) {
-            content.pairs(taker);
+            content.keyValues(taker);
         }
     }
 
@@ -77,7 +77,10 @@ final class ChangeRows implements Closeable {
 
     private void pass(KeyValue pair, Taker taker) {
         // Deletions carry no sub-revision, so they follow the previous change.
-        place = pair.modRevision() == revision ? Math.max(place + 1, pair.place()) : pair.place();
+        place =
+                pair.modRevision() == revision
+                        ? Math.max(place + 1, pair.subRevision())
+                        : pair.subRevision();
         revision = pair.modRevision();
         var isDelete = pair.version() == 0;
         var kept = isDelete ? KeyValue.deleted(pair.key(), 0) : pair; // As in etcd, only the key.

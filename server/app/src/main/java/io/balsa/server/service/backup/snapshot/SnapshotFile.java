@@ -242,7 +242,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     /// The latest one of each key, because etcd may have been stopped while it deleted older ones.
     @Override
-    public void pairs(Consumer<KeyValue> taker) throws IOException {
+    public void keyValues(Consumer<KeyValue> taker) throws IOException {
         keyValuesAt(compactedRevision, taker);
     }
 

@@ -114,7 +114,7 @@ final class SortedPairs implements Closeable {
             out.writeLong(pair.modRevision());
             out.writeLong(pair.version());
             out.writeLong(pair.lease());
-            out.writeInt(pair.place());
+            out.writeInt(pair.subRevision());
             out.writeInt(pair.value().size());
             out.write(pair.value().array());
         }
@@ -217,7 +217,7 @@ final class SortedPairs implements Closeable {
                             next.modRevision(),
                             next.version(),
                             next.lease(),
-                            next.place());
+                            next.subRevision());
             pairsLeft--;
             if (pairsLeft > 0) {
                 next = readUpToValue();

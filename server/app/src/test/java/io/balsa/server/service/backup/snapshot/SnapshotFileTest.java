@@ -204,7 +204,7 @@ class SnapshotFileTest {
                         now.leases().stream()
                                 .map(lease -> tuple(lease.id(), lease.ttlMillis()))
                                 .toList());
-        assertThat(list(then::pairs)).isEqualTo(list(now::pairs));
+        assertThat(list(then::keyValues)).isEqualTo(list(now::keyValues));
         assertThat(list(then::changes)).isEqualTo(list(now::changes));
         assertThat(restored.leaseKeys(LEASE, Bytes.EMPTY, 100))
                 .isEqualTo(store.leaseKeys(LEASE, Bytes.EMPTY, 100));
@@ -236,7 +236,7 @@ class SnapshotFileTest {
                     .hasMessageContaining("it is damaged: its SHA-256");
         }
         Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
-        assertThatThrownBy(() -> SnapshotFile.open(file).pairs(_ -> {}))
+        assertThatThrownBy(() -> SnapshotFile.open(file).keyValues(_ -> {}))
                 .isInstanceOf(IOException.class);
     }
 
@@ -282,7 +282,7 @@ class SnapshotFileTest {
             Files.write(file, damaged);
             try (var snapshot = openDatabase(file)) {
                 snapshot.leases();
-                snapshot.pairs(_ -> {});
+                snapshot.keyValues(_ -> {});
                 snapshot.changes(_ -> {});
             } catch (IOException expected) {
                 assertThat(expected).hasMessageNotContaining("null");
