@@ -31,7 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// contains files without a mark is refused.
 ///
 ///     LOCK      locked by the process that uses the folder, whose id is in it
-///     FORMAT    version of the format, cluster and member, as text; the group if not the first
+///     FORMAT    format version, cluster, member and group, as text
 ///     …         one folder for each Disk
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "LOCK";
@@ -272,15 +272,14 @@ public final class DataDirectory implements AutoCloseable {
         lockFile.close();
     }
 
-    /// The content of the file FORMAT. The first group has no line there, as in older versions.
+    /// The content of the file FORMAT.
     private record Identity(int version, long clusterId, long member, long group) {
         private static final int VERSION = 1;
         private static final String TITLE = "Balsa data directory. Do not edit.";
 
         String text() {
-            return "%s%nversion = %d%ncluster = %016x%nmember = %d%n"
-                            .formatted(TITLE, version, clusterId, member)
-                    + (group == FIRST_GROUP ? "" : "group = %d%n".formatted(group));
+            return "%s%nversion = %d%ncluster = %016x%nmember = %d%ngroup = %d%n"
+                    .formatted(TITLE, version, clusterId, member, group);
         }
 
         /// @throws CorruptLogException when the file is damaged
@@ -293,9 +292,6 @@ public final class DataDirectory implements AutoCloseable {
                 }
                 var cluster = Long.parseUnsignedLong(value(lines, 2, "cluster"), 16);
                 var member = Long.parseLong(value(lines, 3, "member"));
-                if (lines.size() == 4) {
-                    return new Identity(version, cluster, member, FIRST_GROUP);
-                }
                 if (lines.size() == 5) {
                     var group = Long.parseLong(value(lines, 4, "group"));
                     return new Identity(version, cluster, member, group);

@@ -22,7 +22,6 @@ class DataDirectoryTest {
     private static final MemberId MEMBER = MemberId.of(2);
     private static final String TITLE = "Balsa data directory. Do not edit.\n";
 
-    /// The content that older versions wrote into every folder, before there were several groups.
     private static final String WITHOUT_GROUP =
             TITLE + "version = 1\ncluster = 000000000000cafe\nmember = 2\n";
 
@@ -140,18 +139,9 @@ class DataDirectoryTest {
     }
 
     @Test
-    void takesAFolderThatNamesNoGroupForOneOfTheFirst() throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("FORMAT"), WITHOUT_GROUP);
-        DataDirectory.open(folder, CLUSTER, MEMBER, 1).close();
-        assertThatThrownBy(() -> DataDirectory.open(folder, CLUSTER, MEMBER, 2))
-                .hasMessageContaining("belongs to group 1, not to group 2");
-    }
-
-    @Test
-    void namesNoGroupForOneOfTheFirst() throws IOException {
+    void recordsVersionClusterMemberAndGroup() throws IOException {
         openAndClose();
-        assertThat(folder.resolve("FORMAT")).hasContent(WITHOUT_GROUP);
+        assertThat(folder.resolve("FORMAT")).hasContent(WITHOUT_GROUP + "group = 1\n");
     }
 
     @Test
@@ -163,7 +153,7 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "something else", TITLE, WITHOUT_GROUP + "kind = 2"})
+    @ValueSource(strings = {"", "something else", TITLE, WITHOUT_GROUP, WITHOUT_GROUP + "kind = 2"})
     void refusesAFormatFileThatSaysNothing(String text) throws IOException {
         openAndClose();
         Files.writeString(folder.resolve("FORMAT"), text);
