@@ -26,37 +26,37 @@ class DataDirectoryTest {
             TITLE + "version = 1\ncluster = 000000000000cafe\nmember = 2\n";
 
     @TempDir private Path temporary;
-    private Path folder;
+    private Path path;
 
     @BeforeEach
     void choose() {
-        folder = temporary.resolve("balsa").resolve("member-2");
+        path = temporary.resolve("balsa").resolve("member-2");
     }
 
     @Test
     void becomesTheMembersAndStaysSo() throws IOException {
         openAndClose();
         openAndClose();
-        assertThat(Files.readString(folder.resolve("FORMAT")))
+        assertThat(Files.readString(path.resolve("FORMAT")))
                 .contains("version = 1", "cluster = 000000000000cafe", "member = 2");
     }
 
     @Test
     void saysWhichClusterItBelongsToBeforeItIsOpened() throws IOException {
-        assertThat(DataDirectory.clusterOf(folder)).isEmpty();
+        assertThat(DataDirectory.clusterOf(path)).isEmpty();
         openAndClose();
-        assertThat(DataDirectory.clusterOf(folder)).hasValue(CLUSTER);
-        Files.writeString(folder.resolve("FORMAT"), "nonsense");
-        assertThatThrownBy(() -> DataDirectory.clusterOf(folder))
+        assertThat(DataDirectory.clusterOf(path)).hasValue(CLUSTER);
+        Files.writeString(path.resolve("FORMAT"), "nonsense");
+        assertThatThrownBy(() -> DataDirectory.clusterOf(path))
                 .isInstanceOf(CorruptLogException.class);
     }
 
     @Test
     void keepsADiskInAFolderOfItsOwn() throws IOException {
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log").create("file", 10).close();
         }
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(directory.disk("log").list()).containsExactly("file");
         }
     }
@@ -64,7 +64,7 @@ class DataDirectoryTest {
     /// It would delete the spare file of the first disk.
     @Test
     void refusesASecondDiskOfTheSameNameWhileItIsOpen() throws IOException {
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             var disk = directory.disk("log");
             disk.prepare(2 << 20, 0);
             directory.disk("snapshots");
@@ -75,15 +75,15 @@ class DataDirectoryTest {
                     .hasMessageContaining("open already");
             disk.create("segment", 2 << 20).close();
         }
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(directory.disk("log").list()).containsExactly("segment");
         }
     }
 
     @Test
     void refusesToBeUsedTwiceAndNamesTheProcess() throws IOException {
-        try (var first = DataDirectory.open(folder, CLUSTER, MEMBER)) {
-            assertThat(first.path()).isEqualTo(folder);
+        try (var first = DataDirectory.open(path, CLUSTER, MEMBER)) {
+            assertThat(first.path()).isEqualTo(path);
             assertRefused()
                     .hasMessageContaining("in use by process " + ProcessHandle.current().pid());
         }
@@ -92,23 +92,23 @@ class DataDirectoryTest {
 
     @Test
     void belongsToNobodyWhenWhoeverClaimedItGivesItBack() throws IOException {
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log").create("segment", 2 << 20).close();
             directory.claim().close();
         }
-        DataDirectory.open(folder, CLUSTER, MemberId.of(3)).close();
+        DataDirectory.open(path, CLUSTER, MemberId.of(3)).close();
     }
 
     @Test
     void keepsWhatItsMemberHadBeforeWhenALaterStartFails() throws IOException {
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log").create("segment", 2 << 20).close();
         }
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log");
             directory.claim().close();
         }
-        try (var directory = DataDirectory.open(folder, CLUSTER, MEMBER)) {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(directory.disk("log").list()).containsExactly("segment");
         }
     }
@@ -116,38 +116,38 @@ class DataDirectoryTest {
     @Test
     void refusesTheFolderOfAnotherMember() throws IOException {
         openAndClose();
-        assertThatThrownBy(() -> DataDirectory.open(folder, CLUSTER, MemberId.of(3)))
+        assertThatThrownBy(() -> DataDirectory.open(path, CLUSTER, MemberId.of(3)))
                 .hasMessageContaining("belongs to member 2, not to member 3");
     }
 
     @Test
     void refusesTheFolderOfAnotherCluster() throws IOException {
         openAndClose();
-        assertThatThrownBy(() -> DataDirectory.open(folder, 1, MEMBER))
+        assertThatThrownBy(() -> DataDirectory.open(path, 1, MEMBER))
                 .hasMessageContaining("cluster 000000000000cafe, not to 0000000000000001");
     }
 
     @Test
     void refusesTheFolderOfAnotherGroup() throws IOException {
-        DataDirectory.open(folder, CLUSTER, MEMBER, 2).close();
-        DataDirectory.open(folder, CLUSTER, MEMBER, 2).close();
+        DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
+        DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
         assertRefused()
                 .hasMessageContaining("belongs to group 2, not to group 1")
                 .hasMessageContaining("choose another folder");
-        assertThatThrownBy(() -> DataDirectory.open(folder, CLUSTER, MEMBER, 3))
+        assertThatThrownBy(() -> DataDirectory.open(path, CLUSTER, MEMBER, 3))
                 .hasMessageContaining("belongs to group 2, not to group 3");
     }
 
     @Test
     void recordsVersionClusterMemberAndGroup() throws IOException {
         openAndClose();
-        assertThat(folder.resolve("FORMAT")).hasContent(WITHOUT_GROUP + "group = 1\n");
+        assertThat(path.resolve("FORMAT")).hasContent(WITHOUT_GROUP + "group = 1\n");
     }
 
     @Test
     void refusesAnotherVersionOfTheFormat() throws IOException {
         openAndClose();
-        var file = folder.resolve("FORMAT");
+        var file = path.resolve("FORMAT");
         Files.writeString(file, Files.readString(file).replace("version = 1", "version = 7"));
         assertRefused().hasMessageContaining("format version 7, and this program reads version 1");
     }
@@ -156,36 +156,36 @@ class DataDirectoryTest {
     @ValueSource(strings = {"", "something else", TITLE, WITHOUT_GROUP, WITHOUT_GROUP + "kind = 2"})
     void refusesAFormatFileThatSaysNothing(String text) throws IOException {
         openAndClose();
-        Files.writeString(folder.resolve("FORMAT"), text);
+        Files.writeString(path.resolve("FORMAT"), text);
         assertRefused().hasMessageContaining("FORMAT cannot be read");
     }
 
     @Test
     void refusesAFolderWithFilesOfSomebodyElseAndLeavesItAlone() throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("thesis.txt"), "");
+        Files.createDirectories(path);
+        Files.writeString(path.resolve("thesis.txt"), "");
         assertRefused().hasMessageContaining("thesis.txt").hasMessageContaining("empty folder");
-        assertThat(folder.resolve("LOCK")).doesNotExist();
+        assertThat(path.resolve("LOCK")).doesNotExist();
     }
 
     @Test
     void goesOnWhereACrashStoppedItsCreation() throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("LOCK"), "1");
-        Files.writeString(folder.resolve("FORMAT.new"), "Balsa da");
+        Files.createDirectories(path);
+        Files.writeString(path.resolve("LOCK"), "1");
+        Files.writeString(path.resolve("FORMAT.new"), "Balsa da");
         openAndClose();
-        assertThat(folder.resolve("FORMAT.new")).doesNotExist();
+        assertThat(path.resolve("FORMAT.new")).doesNotExist();
     }
 
     @Test
     void refusesAFileInThePlaceOfAFolder() throws IOException {
-        Files.createDirectories(folder.getParent());
-        Files.writeString(folder, "");
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, "");
         assertThatThrownBy(this::openAndClose).isInstanceOf(IOException.class);
     }
 
     private void openAndClose() throws IOException {
-        DataDirectory.open(folder, CLUSTER, MEMBER).close();
+        DataDirectory.open(path, CLUSTER, MEMBER).close();
     }
 
     private AbstractThrowableAssert<?, ? extends Throwable> assertRefused() {
