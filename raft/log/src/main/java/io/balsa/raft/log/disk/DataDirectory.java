@@ -39,7 +39,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String UNFINISHED_FORMAT = "FORMAT.new";
     private static final long FIRST_GROUP = 1;
 
-    private final Path folder;
+    private final Path root;
     private final FileChannel lockFile;
 
     /// Did this opening create the mark?
@@ -49,8 +49,8 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Set<String> disks = ConcurrentHashMap.newKeySet();
 
-    private DataDirectory(Path folder, FileChannel lockFile, boolean isNew) {
-        this.folder = folder;
+    private DataDirectory(Path root, FileChannel lockFile, boolean isNew) {
+        this.root = root;
         this.lockFile = lockFile;
         this.isNew = isNew;
     }
@@ -58,9 +58,9 @@ public final class DataDirectory implements AutoCloseable {
     /// Opens the data directory of a member of group 1. Most processes have no other group.
     ///
     /// @see #open(Path, long, MemberId, long)
-    public static DataDirectory open(Path folder, long clusterId, MemberId member)
+    public static DataDirectory open(Path root, long clusterId, MemberId member)
             throws IOException {
-        return open(folder, clusterId, member, FIRST_GROUP);
+        return open(root, clusterId, member, FIRST_GROUP);
     }
 
     /// Opens the data directory of a member. An empty or missing directory is created and marked.
@@ -69,9 +69,9 @@ public final class DataDirectory implements AutoCloseable {
     /// @param group the group, if several share a process
     /// @throws IOException when it is in use or belongs to another member; the message says what
     ///   was found, what was expected and what to do
-    public static DataDirectory open(Path folder, long clusterId, MemberId member, long group)
+    public static DataDirectory open(Path root, long clusterId, MemberId member, long group)
             throws IOException {
-        var path = folder.toAbsolutePath().normalize();
+        var path = root.toAbsolutePath().normalize();
         FileDisk.createDirectory(path);
         refuseUnknownFiles(path);
         var lockFile = lock(path);
@@ -94,8 +94,8 @@ public final class DataDirectory implements AutoCloseable {
     /// Opens the data directory of a member, whoever it is.
     ///
     /// @throws IOException when it is in use, or no data directory that this program can read
-    public static DataDirectory openExisting(Path folder) throws IOException {
-        var path = folder.toAbsolutePath().normalize();
+    public static DataDirectory openExisting(Path root) throws IOException {
+        var path = root.toAbsolutePath().normalize();
         if (!Files.isDirectory(path)) {
             throw new IOException(
                     Files.exists(path)
@@ -113,8 +113,8 @@ public final class DataDirectory implements AutoCloseable {
     /// The cluster to which a directory belongs, if any. Locks and changes nothing.
     ///
     /// @throws IOException when the directory has a mark that cannot be read
-    public static OptionalLong clusterOf(Path folder) throws IOException {
-        var file = folder.resolve(FORMAT);
+    public static OptionalLong clusterOf(Path root) throws IOException {
+        var file = root.resolve(FORMAT);
         if (!Files.exists(file)) {
             return OptionalLong.empty();
         }
@@ -233,15 +233,15 @@ public final class DataDirectory implements AutoCloseable {
         if (!disks.add(name)) {
             throw new IllegalStateException(
                     "the disk \"%s\" in %s is open already: close the folder, then open it anew"
-                            .formatted(name, folder));
+                            .formatted(name, root));
         }
-        return FileDisk.open(folder.resolve(name));
+        return FileDisk.open(root.resolve(name));
     }
 
     /// The path of a subdirectory that somebody else creates and fills.
     public Path subdirectory(String name) {
         disks.add(name);
-        return folder.resolve(name);
+        return root.resolve(name);
     }
 
     /// Undoes the mark that this opening created, when closed, and deletes all disks that were
@@ -254,16 +254,16 @@ public final class DataDirectory implements AutoCloseable {
     private void giveBack() throws IOException {
         if (isNew) {
             for (var disk : disks) {
-                FileDisk.deleteDirectory(folder.resolve(disk));
+                FileDisk.deleteDirectory(root.resolve(disk));
             }
-            Files.deleteIfExists(folder.resolve(FORMAT));
-            FileDisk.sync(folder);
+            Files.deleteIfExists(root.resolve(FORMAT));
+            FileDisk.sync(root);
         }
     }
 
     /// The absolute path.
     public Path path() {
-        return folder;
+        return root;
     }
 
     /// Releases the lock. The lock file stays, because another process may be waiting for it.
