@@ -18,7 +18,7 @@ final class SnapshotBlockReader {
     private final long bytes;
     private final ByteBuffer batch;
     private long firstBlock;
-    private int sound;
+    private int validBlocks;
 
     /// @param header the file's header
     /// @param bytes the size of the content
@@ -38,10 +38,10 @@ final class SnapshotBlockReader {
         var place = position;
         while (target.hasRemaining() && place < bytes) {
             var block = place / CONTENT_BYTES;
-            if (block < firstBlock || block >= firstBlock + sound) {
+            if (block < firstBlock || block >= firstBlock + validBlocks) {
                 var end = Math.min(bytes, place + target.remaining());
                 load(block, (int) Math.min(BATCH_BLOCKS, (end - 1) / CONTENT_BYTES - block + 1));
-                if (sound == 0) {
+                if (validBlocks == 0) {
                     throw SnapshotFormat.corruption(
                             file.name(),
                             "block %,d does not read back as it was written (offset %,d)"
@@ -58,15 +58,15 @@ final class SnapshotBlockReader {
 
     /// Reads up to `count` blocks, and stops before the first invalid one.
     private void load(long block, int count) throws IOException {
-        sound = 0;
+        validBlocks = 0;
         firstBlock = block;
         var end = SnapshotFormat.blocksBytes(Math.min(bytes, (block + count) * CONTENT_BYTES));
         batch.clear().limit((int) (end - block * BLOCK_BYTES));
         file.read(headerBytes + block * BLOCK_BYTES, batch);
         var length = batch.position();
         batch.limit(length);
-        while (sound < count && isSound(sound, length)) {
-            sound++;
+        while (validBlocks < count && isSound(validBlocks, length)) {
+            validBlocks++;
         }
     }
 
