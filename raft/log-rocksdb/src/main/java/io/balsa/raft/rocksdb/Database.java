@@ -53,7 +53,7 @@ final class Database implements AutoCloseable {
     }
 
     /// @param isNew create it in a folder that is empty or missing
-    static Database open(Path folder, boolean isNew) throws RocksDBException {
+    static Database open(Path directory, boolean isNew) throws RocksDBException {
         var options = options(isNew);
         var columnOptions =
                 new ColumnFamilyOptions()
@@ -67,7 +67,7 @@ final class Database implements AutoCloseable {
                         new ColumnFamilyDescriptor(STATE, columnOptions));
         var columns = new ArrayList<ColumnFamilyHandle>();
         try {
-            var rocks = RocksDB.open(options, folder.toString(), descriptors, columns);
+            var rocks = RocksDB.open(options, directory.toString(), descriptors, columns);
             return new Database(options, columnOptions, columns, rocks);
         } catch (RocksDBException | RuntimeException failure) {
             columnOptions.close();

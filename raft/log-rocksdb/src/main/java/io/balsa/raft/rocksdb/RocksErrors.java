@@ -27,12 +27,12 @@ final class RocksErrors {
 
     static IOException of(RocksDBException failure) {
         var status = failure.getStatus();
-        var told =
+        var translated =
                 status != null && status.getCode() == Status.Code.Corruption
                         ? corruption(message(failure))
                         : new IOException("RocksDB: " + message(failure));
-        told.initCause(failure);
-        return told;
+        translated.initCause(failure);
+        return translated;
     }
 
     /// A database that cannot be opened is damaged, unless the disk or the system refuses.

@@ -136,7 +136,7 @@ public final class RocksLog implements LogStore {
             throw new DiskFullException(
                     ("the disk is full: RocksDB needs %,d free bytes in %s, and %,d are free; make"
                                     + " room there")
-                            .formatted(FREE_BYTES_MIN + bytes, files.folder(), free));
+                            .formatted(FREE_BYTES_MIN + bytes, files.directory(), free));
         }
     }
 

@@ -31,35 +31,36 @@ public final class RocksLogFiles implements LogFiles {
     private static final String DAMAGED = DATABASE + ".damaged";
     private static final String OLD = DATABASE + ".old";
 
-    private final Path folder;
+    private final Path directory;
     private final LongSupplier freeBytes;
 
     /// Call [RocksLibrary#load] before.
     ///
-    /// @param folder is created if necessary, and used by this log alone
-    public RocksLogFiles(Path folder) {
-        this(folder, folder.toAbsolutePath().toFile()::getUsableSpace);
+    /// @param directory is created if necessary, and used by this log alone
+    public RocksLogFiles(Path directory) {
+        this(directory, directory.toAbsolutePath().toFile()::getUsableSpace);
     }
 
     /// @param freeBytes the free space of the disk
-    RocksLogFiles(Path folder, LongSupplier freeBytes) {
-        this.folder = folder.toAbsolutePath();
+    RocksLogFiles(Path directory, LongSupplier freeBytes) {
+        this.directory = directory.toAbsolutePath();
         this.freeBytes = freeBytes;
     }
 
     @Override
     public LogStore open() throws IOException {
-        UnusableMarkerFile.check(FileDisk.open(folder));
-        var database = folder.resolve(DATABASE);
+        UnusableMarkerFile.check(FileDisk.open(directory));
+        var database = directory.resolve(DATABASE);
         if (!Files.exists(database)) {
             // A replacement is complete before the damaged log is set aside.
-            if (!Files.exists(folder.resolve(DAMAGED)) || !Files.exists(folder.resolve(NEW))) {
+            if (!Files.exists(directory.resolve(DAMAGED))
+                    || !Files.exists(directory.resolve(NEW))) {
                 create(Ballot.NONE);
             }
             move(NEW, DATABASE);
         }
-        FileDisk.deleteDirectory(folder.resolve(NEW));
-        FileDisk.deleteDirectory(folder.resolve(OLD));
+        FileDisk.deleteDirectory(directory.resolve(NEW));
+        FileDisk.deleteDirectory(directory.resolve(OLD));
         UnfinishedWrite.remove(database);
         try {
             return open(database);
@@ -80,8 +81,8 @@ public final class RocksLogFiles implements LogFiles {
 
     /// Creates an empty log under another name.
     private void create(Ballot ballot) throws IOException {
-        FileDisk.deleteDirectory(folder.resolve(NEW));
-        try (var database = Database.open(folder.resolve(NEW), true);
+        FileDisk.deleteDirectory(directory.resolve(NEW));
+        try (var database = Database.open(directory.resolve(NEW), true);
                 var batch = new WriteBatch()) {
             database.put(batch, new LogState(ballot, EntryId.NONE, EntryId.NONE));
             database.write(batch);
@@ -92,20 +93,20 @@ public final class RocksLogFiles implements LogFiles {
 
     @Override
     public void replace() throws IOException {
-        UnusableMarkerFile.check(FileDisk.open(folder));
-        FileDisk.deleteDirectory(folder.resolve(OLD));
+        UnusableMarkerFile.check(FileDisk.open(directory));
+        FileDisk.deleteDirectory(directory.resolve(OLD));
         create(ballot().withCorruption(Ballot.UNKNOWN));
         // Of two damaged logs the first one is kept. The content of the second one came from other
         // members.
-        move(DATABASE, Files.exists(folder.resolve(DAMAGED)) ? OLD : DAMAGED);
+        move(DATABASE, Files.exists(directory.resolve(DAMAGED)) ? OLD : DAMAGED);
         move(NEW, DATABASE);
-        FileDisk.deleteDirectory(folder.resolve(OLD));
+        FileDisk.deleteDirectory(directory.resolve(OLD));
     }
 
     /// The ballot of the damaged log, if it can be read. It may be an old one, and so may the end
     /// of the log: nobody can tell what else was in files that are missing.
     private Ballot ballot() {
-        try (var database = Database.open(folder.resolve(DATABASE), false)) {
+        try (var database = Database.open(directory.resolve(DATABASE), false)) {
             var state = database.state();
             return state == null ? Ballot.NONE : state.ballot();
         } catch (RocksDBException _) {
@@ -115,15 +116,15 @@ public final class RocksLogFiles implements LogFiles {
 
     @Override
     public void deleteQuarantined() throws IOException {
-        FileDisk.deleteDirectory(folder.resolve(DAMAGED));
+        FileDisk.deleteDirectory(directory.resolve(DAMAGED));
     }
 
     void markUnusable(String reason) throws IOException {
-        UnusableMarkerFile.write(FileDisk.open(folder), reason);
+        UnusableMarkerFile.write(FileDisk.open(directory), reason);
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     long freeBytes() {
@@ -131,7 +132,7 @@ public final class RocksLogFiles implements LogFiles {
     }
 
     private void move(String from, String to) throws IOException {
-        Files.move(folder.resolve(from), folder.resolve(to), ATOMIC_MOVE);
-        FileDisk.sync(folder);
+        Files.move(directory.resolve(from), directory.resolve(to), ATOMIC_MOVE);
+        FileDisk.sync(directory);
     }
 }

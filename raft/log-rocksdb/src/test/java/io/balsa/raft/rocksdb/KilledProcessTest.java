@@ -24,7 +24,7 @@ class KilledProcessTest {
     private static final int KILLS = 3;
     private static final int PAYLOAD_BYTES = 100_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void losesNoWriteThatReturned() throws Exception {
@@ -33,7 +33,7 @@ class KilledProcessTest {
         var written = 0L;
         for (var kill = 0; kill < KILLS; kill++) {
             written = writeUntilKilled(written + 1 + random.nextInt(60));
-            try (var log = new RocksLogFiles(folder).open()) {
+            try (var log = new RocksLogFiles(directory).open()) {
                 var last = log.recovery().log().lastIndex();
                 assertThat(last).isGreaterThanOrEqualTo(written);
                 for (var index = 1L; index <= last; index++) {
@@ -54,7 +54,7 @@ class KilledProcessTest {
                                 "-classpath",
                                 System.getProperty("java.class.path"),
                                 KilledProcessTest.class.getName(),
-                                folder.toString())
+                                directory.toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         var last = 0L;

@@ -35,12 +35,12 @@ class MutatedWriteAheadLogTest {
     /// Where each write begins.
     private final List<Integer> starts = new ArrayList<>();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private byte[] written() throws IOException {
         RocksLibrary.load();
-        try (var log = new RocksLogFiles(folder.resolve("log")).open();
-                var files = Files.list(folder.resolve("log/database"))) {
+        try (var log = new RocksLogFiles(directory.resolve("log")).open();
+                var files = Files.list(directory.resolve("log/database"))) {
             var file =
                     files.filter(path -> path.toString().endsWith(".log"))
                             .sorted()
@@ -85,21 +85,21 @@ class MutatedWriteAheadLogTest {
         var sound = written();
         var withoutLast = Arrays.copyOf(sound, starts.getLast());
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-        var refused = 0;
+        var rejected = 0;
         for (var round = 0L; round < ROUNDS || System.nanoTime() < end; round++) {
             var bytes = mutated(sound);
-            var file = Files.write(folder.resolve("000001.log"), bytes);
+            var file = Files.write(directory.resolve("000001.log"), bytes);
             byte[] expected;
             try {
-                UnfinishedWrite.remove(folder);
+                UnfinishedWrite.remove(directory);
                 expected = Arrays.equals(bytes, sound) ? sound : withoutLast;
             } catch (CorruptLogException _) {
                 expected = bytes;
-                refused++;
+                rejected++;
             }
             assertThat(Files.readAllBytes(file)).as("round %d", round).isEqualTo(expected);
             Files.delete(file);
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 }

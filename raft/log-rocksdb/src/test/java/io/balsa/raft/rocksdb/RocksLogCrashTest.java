@@ -8,8 +8,8 @@ import java.nio.file.Path;
 
 class RocksLogCrashTest extends LogDirectoryCrashContract {
     @Override
-    protected LogStore open(Path folder) throws IOException {
+    protected LogStore open(Path directory) throws IOException {
         RocksLibrary.load();
-        return new RocksLogFiles(folder).open();
+        return new RocksLogFiles(directory).open();
     }
 }

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 class RocksLogFilesTest {
     private static final Ballot BALLOT = new Ballot(3, MemberId.of(2));
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final AtomicLong freeBytes = new AtomicLong(Long.MAX_VALUE);
     private RocksLogFiles files = new RocksLogFiles(Path.of("unused"));
@@ -38,7 +38,7 @@ class RocksLogFilesTest {
     @BeforeEach
     void create() throws IOException {
         RocksLibrary.load();
-        files = new RocksLogFiles(folder.resolve("log"), freeBytes::get);
+        files = new RocksLogFiles(directory.resolve("log"), freeBytes::get);
         try (var log = files.open()) {
             log.write(new LogWrite(BALLOT, 0, List.of(blank(1), blank(2))));
         }
@@ -49,7 +49,7 @@ class RocksLogFilesTest {
     }
 
     private Path database() {
-        return folder.resolve("log/database");
+        return directory.resolve("log/database");
     }
 
     /// Deletes the files whose names end like this.
@@ -62,7 +62,7 @@ class RocksLogFilesTest {
     }
 
     private MemberStores repair() throws IOException {
-        return MemberStores.open(files, FileDisk.open(folder.resolve("snapshots")), true);
+        return MemberStores.open(files, FileDisk.open(directory.resolve("snapshots")), true);
     }
 
     @Test
@@ -129,13 +129,13 @@ class RocksLogFilesTest {
             assertThat(stores.repairs()).singleElement().asString().contains("Set aside");
             assertNew(stores.log(), Ballot.NONE.withCorruption(Ballot.UNKNOWN));
         }
-        assertThat(folder.resolve("log/database.damaged")).exists();
+        assertThat(directory.resolve("log/database.damaged")).exists();
         try (var stores = repair()) {
             assertThat(stores.repairs()).isEmpty();
             stores.log().write(new LogWrite(new Ballot(4, null), 0, List.of(blank(1))));
         }
         repair().close();
-        assertThat(folder.resolve("log/database.damaged")).doesNotExist();
+        assertThat(directory.resolve("log/database.damaged")).doesNotExist();
     }
 
     private static void assertNew(LogStore log, Ballot ballot) {
@@ -154,7 +154,7 @@ class RocksLogFilesTest {
     @Test
     void remembersTheLossIfACrashInterruptsTheReplacement() throws IOException {
         files.replace();
-        Files.move(database(), folder.resolve("log/database.new"));
+        Files.move(database(), directory.resolve("log/database.new"));
         try (var log = files.open()) {
             assertNew(log, BALLOT.withCorruption(Ballot.UNKNOWN));
         }
@@ -163,7 +163,7 @@ class RocksLogFilesTest {
     @Test
     void createsTheLogAgainIfACrashInterruptedThat() throws IOException {
         lose("CURRENT");
-        Files.move(database(), folder.resolve("log/database.new"));
+        Files.move(database(), directory.resolve("log/database.new"));
         try (var log = files.open()) {
             assertNew(log, Ballot.NONE);
         }

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 class RocksLogTest extends LogStoreContract {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Override
     protected LogStore open() throws IOException {
         RocksLibrary.load();
-        return new CheckedLogStore(new RocksLogFiles(folder).open());
+        return new CheckedLogStore(new RocksLogFiles(directory).open());
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class CheckedLogStore implements LogStore {
     private volatile LogExtent extent;
     private volatile boolean isClosed;
     private Ballot ballot;
-    private @Nullable LogWrite refused;
+    private @Nullable LogWrite rejected;
     private @Nullable Throwable failure;
 
     /// Checks `store` from now on. Nothing may have been written to it since it was opened.
@@ -94,11 +94,11 @@ public final class CheckedLogStore implements LogStore {
     }
 
     private void checkRetry(LogWrite write) {
-        var expected = refused;
+        var expected = rejected;
         check(
                 expected == null || expected.equals(write),
                 "a write that found the disk full is the next one, too",
-                () -> "%s came instead of %s".formatted(summary(write), refused));
+                () -> "%s came instead of %s".formatted(summary(write), rejected));
     }
 
     private void checkBallot(LogWrite write) {
@@ -152,13 +152,13 @@ public final class CheckedLogStore implements LogStore {
         try {
             store.write(write);
         } catch (DiskFullException full) {
-            refused = write;
+            rejected = write;
             throw full;
         } catch (IOException | RuntimeException | Error failed) {
             failure = failed;
             throw failed;
         }
-        refused = null;
+        rejected = null;
         extent = after;
         if (write.ballot() != null) {
             ballot = write.ballot();

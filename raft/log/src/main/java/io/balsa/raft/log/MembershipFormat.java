@@ -100,28 +100,28 @@ public final class MembershipFormat {
         try {
             var membership = membership(bytes);
             if (bytes.hasRemaining()) {
-                throw refused(bytes.remaining() + " bytes follow its end");
+                throw rejected(bytes.remaining() + " bytes follow its end");
             }
             return membership;
         } catch (BufferUnderflowException _) {
-            throw refused("it ends after " + payload.remaining() + " bytes, in the middle");
+            throw rejected("it ends after " + payload.remaining() + " bytes, in the middle");
         }
     }
 
     private static Membership membership(ByteBuffer bytes) {
         var version = Byte.toUnsignedInt(bytes.get());
         if (version != VERSION) {
-            throw refused("its version is " + version + " and this program knows " + VERSION);
+            throw rejected("its version is " + version + " and this program knows " + VERSION);
         }
         var sets = Byte.toUnsignedInt(bytes.get());
         if (sets > SETS_MAX) {
-            throw refused("it has " + sets + " voter sets, and two are the most");
+            throw rejected("it has " + sets + " voter sets, and two are the most");
         }
         var voterSets = new ArrayList<SortedSet<MemberId>>();
         for (var i = 0; i < sets; i++) {
             voterSets.add(members(bytes));
             if (voterSets.getLast().isEmpty()) {
-                throw refused("a voter set is empty");
+                throw rejected("a voter set is empty");
             }
         }
         return new Membership(
@@ -148,7 +148,7 @@ public final class MembershipFormat {
     private static MemberId nextMember(ByteBuffer bytes, long before) {
         var value = bytes.getLong();
         if (value <= before) {
-            throw refused("member id " + value + " follows " + before);
+            throw rejected("member id " + value + " follows " + before);
         }
         return MemberId.of(value);
     }
@@ -162,11 +162,11 @@ public final class MembershipFormat {
         try {
             return UTF_8.newDecoder().decode(encoded).toString();
         } catch (CharacterCodingException _) {
-            throw refused("an address is not UTF-8");
+            throw rejected("an address is not UTF-8");
         }
     }
 
-    private static IllegalArgumentException refused(String why) {
+    private static IllegalArgumentException rejected(String why) {
         return new IllegalArgumentException("this is no membership: " + why);
     }
 }

@@ -91,8 +91,8 @@ class MembershipFormatTest {
             try {
                 var membership = MembershipFormat.decode(ByteBuffer.wrap(noise));
                 assertThat(array(MembershipFormat.encode(membership))).isEqualTo(noise);
-            } catch (IllegalArgumentException refused) {
-                assertThat(refused).hasMessageStartingWith("this is no membership: ");
+            } catch (IllegalArgumentException rejected) {
+                assertThat(rejected).hasMessageStartingWith("this is no membership: ");
             }
         }
     }

@@ -40,39 +40,41 @@ public final class FileDisk implements Disk {
 
     private static final String SPARE = "spare" + UNFINISHED;
 
-    private final Path folder;
+    private final Path directory;
     private final PreallocatedFile preallocated;
     private DirectFile.@Nullable Buffers buffers;
 
-    private FileDisk(Path folder) {
-        this.folder = folder;
-        this.preallocated = new PreallocatedFile(folder.resolve(SPARE));
+    private FileDisk(Path directory) {
+        this.directory = directory;
+        this.preallocated = new PreallocatedFile(directory.resolve(SPARE));
     }
 
     /// Opens a folder, and creates it if necessary. Deletes files that a crash left unfinished, so
     /// only one disk may use a folder at a time. [DataDirectory] ensures that.
-    public static FileDisk open(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
-            sync(requireNonNull(folder.toAbsolutePath().getParent(), "a new folder has a parent"));
+    public static FileDisk open(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+            sync(
+                    requireNonNull(
+                            directory.toAbsolutePath().getParent(), "a new folder has a parent"));
         }
-        var disk = new FileDisk(folder);
+        var disk = new FileDisk(directory);
         for (var name : disk.names()) {
             if (name.endsWith(UNFINISHED)) {
-                Files.deleteIfExists(folder.resolve(name));
+                Files.deleteIfExists(directory.resolve(name));
             }
         }
         return disk;
     }
 
     /// Creates a folder and its parents, durably.
-    static void createDirectory(Path folder) throws IOException {
-        var above = folder.getParent();
-        if (Files.isDirectory(folder) || above == null) {
+    static void createDirectory(Path directory) throws IOException {
+        var above = directory.getParent();
+        if (Files.isDirectory(directory) || above == null) {
             return;
         }
         createDirectory(above);
-        Files.createDirectory(folder, forOwner(above, "rwx------"));
+        Files.createDirectory(directory, forOwner(above, "rwx------"));
         sync(above);
     }
 
@@ -98,12 +100,13 @@ public final class FileDisk implements Disk {
     /// In place of a file with this name.
     private static FileChannel createPrivate(Path file) throws IOException {
         Files.deleteIfExists(file);
-        var folder = requireNonNull(file.toAbsolutePath().getParent(), "a file is in a folder");
-        return FileChannel.open(file, Set.of(CREATE_NEW, WRITE), forOwner(folder, "rw-------"));
+        var directory = requireNonNull(file.toAbsolutePath().getParent(), "a file is in a folder");
+        return FileChannel.open(file, Set.of(CREATE_NEW, WRITE), forOwner(directory, "rw-------"));
     }
 
-    private static FileAttribute<?>[] forOwner(Path folder, String permissions) throws IOException {
-        return Files.getFileStore(folder).supportsFileAttributeView("posix")
+    private static FileAttribute<?>[] forOwner(Path directory, String permissions)
+            throws IOException {
+        return Files.getFileStore(directory).supportsFileAttributeView("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(permissions))
@@ -137,7 +140,7 @@ public final class FileDisk implements Disk {
                 PreallocatedFile.fillWithZeros(unfinished, bytes);
             }
             Files.move(unfinished, path(name), ATOMIC_MOVE);
-            sync(folder);
+            sync(directory);
         } catch (IOException failure) {
             Files.deleteIfExists(unfinished);
             throw isFull(failure) ? full(name, bytes) : failure;
@@ -186,7 +189,7 @@ public final class FileDisk implements Disk {
     private DiskFullException full(String name, long bytes) {
         return new DiskFullException(
                 "the disk is full: %s needs %,d bytes in %s and %,d are free; make room there"
-                        .formatted(name, bytes, folder, folder.toFile().getUsableSpace()));
+                        .formatted(name, bytes, directory, directory.toFile().getUsableSpace()));
     }
 
     @Override
@@ -197,7 +200,7 @@ public final class FileDisk implements Disk {
         try {
             channel = FileChannel.open(path, CREATE, WRITE);
             if (isNew) {
-                sync(folder);
+                sync(directory);
             }
             return new AppendedFile(name, channel);
         } catch (IOException failure) {
@@ -219,7 +222,7 @@ public final class FileDisk implements Disk {
     }
 
     private List<String> names() throws IOException {
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
     }
@@ -227,19 +230,19 @@ public final class FileDisk implements Disk {
     @Override
     public void rename(String from, String to) throws IOException {
         Files.move(path(from), path(to), ATOMIC_MOVE);
-        sync(folder);
+        sync(directory);
     }
 
     @Override
     public void delete(String name) throws IOException {
         if (Files.deleteIfExists(path(name))) {
-            sync(folder);
+            sync(directory);
         }
     }
 
     private Path path(String name) {
-        var path = folder.resolve(name).normalize();
-        if (!folder.equals(path.getParent())) {
+        var path = directory.resolve(name).normalize();
+        if (!directory.equals(path.getParent())) {
             throw new IllegalArgumentException("a file of a disk has a plain name, not " + name);
         }
         return path;
@@ -247,27 +250,27 @@ public final class FileDisk implements Disk {
 
     /// Deletes a folder with all that is in it, if it exists. Not durable before [#sync] of the
     /// folder above.
-    public static void deleteDirectory(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) {
-            try (var files = Files.list(folder)) {
+    public static void deleteDirectory(Path directory) throws IOException {
+        if (Files.isDirectory(directory)) {
+            try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
                     deleteDirectory(file);
                 }
             }
         }
-        Files.deleteIfExists(folder);
+        Files.deleteIfExists(directory);
     }
 
     /// Makes the names in a folder durable.
-    public static void sync(Path folder) throws IOException {
-        try (var channel = FileChannel.open(folder, READ)) {
+    public static void sync(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory, READ)) {
             channel.force(true);
         }
     }
 
     @Override
     public String toString() {
-        return folder.toString();
+        return directory.toString();
     }
 
     /// The size of a file never changes, so it is read once.

@@ -23,11 +23,12 @@ final class BallotFile implements AutoCloseable {
     private static final int CONTENT_BYTES = 16;
     private static final long UNPROVEN = Long.MIN_VALUE;
     private static final long REPAIRING = Long.MIN_VALUE;
-    private static final TwoCopyFile.Title TITLE =
-            new TwoCopyFile.Title("ballot", 0x42414C31, CONTENT_BYTES, "ballot"); // BAL1
+    private static final TwoCopyFile.Descriptor TITLE =
+            new TwoCopyFile.Descriptor("ballot", 0x42414C31, CONTENT_BYTES, "ballot"); // BAL1
 
-    private static final TwoCopyFile.Title LOST_TITLE =
-            new TwoCopyFile.Title("lost", 0x4C4F5331, CONTENT_BYTES, "last lost entry"); // LOS1
+    private static final TwoCopyFile.Descriptor LOST_TITLE =
+            new TwoCopyFile.Descriptor(
+                    "lost", 0x4C4F5331, CONTENT_BYTES, "last lost entry"); // LOS1
 
     private final TwoCopyFile file;
     private Ballot current;

@@ -20,7 +20,7 @@ final class EntryIndex {
     /// Reading this many unneeded bytes is cheaper than another read.
     private static final int GAP_BYTES_MAX = 4096;
 
-    private final TreeMap<Long, Stretch> stretches = new TreeMap<>();
+    private final TreeMap<Long, SegmentRange> ranges = new TreeMap<>();
     private long baseIndex;
     private long lastIndex;
 
@@ -41,14 +41,14 @@ final class EntryIndex {
         if (payloadBytes.length == 0) {
             return;
         }
-        var last = stretches.lastEntry();
+        var last = ranges.lastEntry();
         if (last == null || last.getValue().segment != segment) {
-            stretches.put(firstIndex, new Stretch(segment, firstIndex));
+            ranges.put(firstIndex, new SegmentRange(segment, firstIndex));
         }
-        var stretch = stretches.lastEntry().getValue();
+        var range = ranges.lastEntry().getValue();
         var place = offset;
         for (var bytes : payloadBytes) {
-            stretch.append(place, bytes);
+            range.append(place, bytes);
             place += LogFormat.recordBytes(bytes);
         }
         lastIndex += payloadBytes.length;
@@ -58,25 +58,25 @@ final class EntryIndex {
         if (keepThrough == lastIndex) {
             return;
         }
-        stretches.tailMap(keepThrough, false).clear();
-        if (!stretches.isEmpty()) {
-            stretches.lastEntry().getValue().truncateAfter(keepThrough);
+        ranges.tailMap(keepThrough, false).clear();
+        if (!ranges.isEmpty()) {
+            ranges.lastEntry().getValue().truncateAfter(keepThrough);
         }
         lastIndex = keepThrough;
     }
 
     /// Removes everything. The next entry follows `baseIndex`.
     synchronized void reset(long baseIndex) {
-        stretches.clear();
+        ranges.clear();
         this.baseIndex = baseIndex;
         lastIndex = baseIndex;
     }
 
     /// The first segment with an entry after `index`, or null if there is none.
     synchronized @Nullable Segment firstSegmentBehind(long index) {
-        for (var stretch : stretches.values()) {
-            if (stretch.firstIndex + stretch.count > index + 1) {
-                return stretch.segment;
+        for (var range : ranges.values()) {
+            if (range.firstIndex + range.count > index + 1) {
+                return range.segment;
             }
         }
         return null;
@@ -84,9 +84,9 @@ final class EntryIndex {
 
     /// The first entry in `segment` or a later one; one past the last if there is none.
     synchronized long firstIndexFrom(Segment segment) {
-        for (var stretch : stretches.values()) {
-            if (stretch.segment.number() >= segment.number()) {
-                return stretch.firstIndex;
+        for (var range : ranges.values()) {
+            if (range.segment.number() >= segment.number()) {
+                return range.firstIndex;
             }
         }
         return lastIndex + 1;
@@ -95,7 +95,7 @@ final class EntryIndex {
     /// Removes the entries before `segment`, so that no new reads of them begin.
     synchronized void purgeBefore(Segment segment) {
         baseIndex = firstIndexFrom(segment) - 1;
-        stretches.headMap(baseIndex, true).clear();
+        ranges.headMap(baseIndex, true).clear();
     }
 
     /// Returns the entries from `firstIndex` to `lastIndex` that still exist, each verified by its
@@ -146,8 +146,8 @@ final class EntryIndex {
         return index;
     }
 
-    private Stretch stretchOf(long index) {
-        return stretches.floorEntry(index).getValue();
+    private SegmentRange stretchOf(long index) {
+        return ranges.floorEntry(index).getValue();
     }
 
     private static void read(Run run, List<Entry> entries) throws IOException {
@@ -187,7 +187,7 @@ final class EntryIndex {
     }
 
     /// The entries of one segment, in chunks, so that nothing is copied when it grows.
-    private static final class Stretch {
+    private static final class SegmentRange {
         private static final int CHUNK_ENTRIES = 1024;
 
         private final Segment segment;
@@ -197,7 +197,7 @@ final class EntryIndex {
         /// The position of each record, and the size of its payload.
         private final List<int[]> chunks = new ArrayList<>();
 
-        Stretch(Segment segment, long firstIndex) {
+        SegmentRange(Segment segment, long firstIndex) {
             this.segment = segment;
             this.firstIndex = firstIndex;
         }

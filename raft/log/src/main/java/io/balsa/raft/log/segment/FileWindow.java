@@ -25,11 +25,11 @@ final class FileWindow {
 
     /// The slot at `offset`. Valid until the next call.
     ByteBuffer slot(int offset) throws IOException {
-        return piece(offset, SLOT_BYTES);
+        return chunk(offset, SLOT_BYTES);
     }
 
     /// At least one of the `bytes` at `offset`, or a whole slot.
-    private ByteBuffer piece(int offset, int bytes) throws IOException {
+    private ByteBuffer chunk(int offset, int bytes) throws IOException {
         if (offset < start || offset + Math.min(bytes, SLOT_BYTES) > start + window.limit()) {
             fill(offset);
         }
@@ -52,9 +52,9 @@ final class FileWindow {
     int crc(int offset, int bytes) throws IOException {
         var crc = new CRC32C();
         for (var done = 0; done < bytes; ) {
-            var piece = piece(offset + done, bytes - done);
-            done += piece.remaining();
-            crc.update(piece);
+            var chunk = chunk(offset + done, bytes - done);
+            done += chunk.remaining();
+            crc.update(chunk);
         }
         return (int) crc.getValue();
     }
@@ -63,7 +63,7 @@ final class FileWindow {
     ByteBuffer copy(int offset, int bytes) throws IOException {
         var copy = ByteBuffer.allocate(bytes);
         while (copy.hasRemaining()) {
-            copy.put(piece(offset + copy.position(), copy.remaining()));
+            copy.put(chunk(offset + copy.position(), copy.remaining()));
         }
         return copy.flip();
     }
@@ -78,12 +78,12 @@ final class FileWindow {
     int contentEnd(int offset, int end) throws IOException {
         var content = offset;
         for (var at = offset; at < end; ) {
-            var piece = piece(at, end - at);
-            var bytes = piece.remaining() & -SLOT_BYTES;
+            var chunk = chunk(at, end - at);
+            var bytes = chunk.remaining() & -SLOT_BYTES;
             for (var slot = 0; slot < bytes; slot += SLOT_BYTES) {
                 var any = 0L;
                 for (var word = slot; word < slot + SLOT_BYTES; word += Long.BYTES) {
-                    any |= piece.getLong(word);
+                    any |= chunk.getLong(word);
                 }
                 if (any != 0) {
                     content = at + slot + SLOT_BYTES;

@@ -46,13 +46,13 @@ record FrameContent(@Nullable EntryId base, long nextIndex, List<Entry> entries)
         return bytes;
     }
 
-    /// As many of the entries as a frame of `room` bytes holds.
-    FrameContent fitting(int room) {
+    /// As many of the entries as a frame of `freeBytes` bytes holds.
+    FrameContent fitting(int freeBytes) {
         long bytes = (long) entriesOffset() + LogFormat.SLOT_BYTES;
         var count = 0;
         for (var entry : entries) {
             bytes += LogFormat.recordBytes(entry.payloadBytes());
-            if (bytes > room) {
+            if (bytes > freeBytes) {
                 break;
             }
             count++;

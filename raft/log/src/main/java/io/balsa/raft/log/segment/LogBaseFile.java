@@ -26,8 +26,9 @@ final class LogBaseFile implements AutoCloseable {
     }
 
     private static final int CONTENT_BYTES = 32;
-    private static final TwoCopyFile.Title TITLE =
-            new TwoCopyFile.Title("base", 0x42415331, CONTENT_BYTES, "base of the log"); // BAS1
+    private static final TwoCopyFile.Descriptor TITLE =
+            new TwoCopyFile.Descriptor(
+                    "base", 0x42415331, CONTENT_BYTES, "base of the log"); // BAS1
 
     private final Disk disk;
     private @Nullable TwoCopyFile file;

@@ -32,10 +32,10 @@ final class LogRecovery {
     private final TermStarts terms = new TermStarts();
     private final List<MembershipEntry> memberships = new ArrayList<>();
     private final List<String> repairs = new ArrayList<>();
-    private Beginning beginning = Beginning.HEADER;
+    private BaseSource baseSource = BaseSource.HEADER;
 
     /// How the entry is known after which the log begins.
-    private enum Beginning {
+    private enum BaseSource {
         /// The header of the first segment names it.
         HEADER,
         /// A frame dropped the entry that the header names, so only the index is known.
@@ -111,7 +111,7 @@ final class LogRecovery {
                         file.name(), 0, "the segment belongs to another place or another log");
             }
             if (segments.isEmpty()) {
-                beginBehind(header.lastEntry(), Beginning.HEADER);
+                beginBehind(header.lastEntry(), BaseSource.HEADER);
             } else if (!isLastEntry(header.lastEntry())) {
                 throw corruption(
                         file.name(),
@@ -138,25 +138,25 @@ final class LogRecovery {
     }
 
     private boolean isLastEntry(EntryId entry) {
-        var isNameless = beginning == Beginning.CUT && terms.list().isEmpty();
+        var isNameless = baseSource == BaseSource.CUT && terms.list().isEmpty();
         return isNameless
                 ? entry.index() == terms.lastEntry().index()
                 : entry.equals(terms.lastEntry());
     }
 
-    private void beginBehind(EntryId entry, Beginning how) {
+    private void beginBehind(EntryId entry, BaseSource how) {
         index.reset(entry.index());
         sizes.reset(entry.index());
         terms.reset(entry);
         memberships.clear();
-        beginning = how;
+        baseSource = how;
     }
 
     /// A purged entry cannot have been dropped later. So the last entry before the first segment is
     /// still the one that was stored.
     private void checkBase(SegmentScan scan) throws IOException {
-        var entry = beginning == Beginning.CUT ? base.entry() : terms.base();
-        if ((beginning != Beginning.RESET && !entry.equals(base.entry()))
+        var entry = baseSource == BaseSource.CUT ? base.entry() : terms.base();
+        if ((baseSource != BaseSource.RESET && !entry.equals(base.entry()))
                 || entry.index() != terms.base().index()
                 || (!terms.list().isEmpty() && entry.term() > terms.list().getFirst().term())) {
             throw scan.corruption(
@@ -212,9 +212,9 @@ final class LogRecovery {
     private void accept(SegmentScan scan, Frame frame) throws IOException {
         var next = frame.nextIndex();
         if (frame.base() != null) {
-            beginBehind(frame.base(), Beginning.RESET);
-        } else if (next <= terms.base().index() && next >= 1 && beginning != Beginning.RESET) {
-            beginBehind(new EntryId(0, next - 1), Beginning.CUT);
+            beginBehind(frame.base(), BaseSource.RESET);
+        } else if (next <= terms.base().index() && next >= 1 && baseSource != BaseSource.RESET) {
+            beginBehind(new EntryId(0, next - 1), BaseSource.CUT);
         } else if (next <= terms.base().index() || next > sizes.lastIndex() + 1) {
             throw scan.corruption("a frame starts at entry " + next + " and leaves a hole");
         } else {

@@ -132,7 +132,7 @@ final class Segment {
     }
 
     /// The largest frame that still fits, with the seal after it.
-    int room() {
+    int freeBytes() {
         return bytes() - end - LogFormat.SLOT_BYTES;
     }
 }

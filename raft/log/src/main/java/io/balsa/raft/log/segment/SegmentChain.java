@@ -44,21 +44,21 @@ final class SegmentChain implements AutoCloseable {
     /// segment if necessary. That is all of it, or as many entries as fit into a segment.
     FrameContent makeRoom(FrameContent content, EntryId lastEntry) throws IOException {
         var bytes = content.frameBytes();
-        if (bytes <= last().room()) {
+        if (bytes <= last().freeBytes()) {
             announceNext();
             return content;
         }
         var smallest = content.first(1).frameBytes();
         var segmentRoom = segmentBytes - Segment.OVERHEAD_BYTES;
-        if (bytes <= segmentRoom || smallest > last().room()) {
+        if (bytes <= segmentRoom || smallest > last().freeBytes()) {
             roll(Math.max(Math.min(bytes, segmentRoom), smallest), lastEntry);
         }
-        return content.fitting(last().room());
+        return content.fitting(last().freeBytes());
     }
 
     /// Lets the disk prepare the next segment while the second half of this one fills.
     private void announceNext() {
-        var share = 1 - 2.0 * last().room() / last().bytes();
+        var share = 1 - 2.0 * last().freeBytes() / last().bytes();
         if (share > 0) {
             disk.prepare(segmentBytes, share);
         }

@@ -68,7 +68,7 @@ final class SegmentScan {
     }
 
     private @Nullable Frame frame(FrameMarker opening) throws IOException {
-        if (opening.frameBytes() < 2 * SLOT_BYTES || opening.frameBytes() > segment.room()) {
+        if (opening.frameBytes() < 2 * SLOT_BYTES || opening.frameBytes() > segment.freeBytes()) {
             throw corruption("a frame claims %,d bytes".formatted(opening.frameBytes()));
         }
         var frame = Frame.read(window, segment, opening);

@@ -19,7 +19,7 @@ final class TwoCopyFile implements AutoCloseable {
     private static final int BLOCK_BYTES = 4096;
     private static final int HEAD_BYTES = 16;
 
-    private final Title title;
+    private final Descriptor descriptor;
     private final DiskFile file;
     private Copy current;
     private boolean isWhole;
@@ -28,42 +28,42 @@ final class TwoCopyFile implements AutoCloseable {
     ///
     /// @param magic the first bytes of each copy
     /// @param what the name of the content in messages
-    record Title(String name, int magic, int contentBytes, String what) {}
+    record Descriptor(String name, int magic, int contentBytes, String what) {}
 
-    private TwoCopyFile(Title title, DiskFile file, Copy current, boolean isWhole) {
-        this.title = title;
+    private TwoCopyFile(Descriptor descriptor, DiskFile file, Copy current, boolean isWhole) {
+        this.descriptor = descriptor;
         this.file = file;
         this.current = current;
         this.isWhole = isWhole;
     }
 
     /// Creates a file with its content. It exists once this has returned, also after a crash.
-    static TwoCopyFile create(Disk disk, Title title, byte[] content) throws IOException {
-        var unfinished = title.name + UNFINISHED_SUFFIX;
+    static TwoCopyFile create(Disk disk, Descriptor descriptor, byte[] content) throws IOException {
+        var unfinished = descriptor.name + UNFINISHED_SUFFIX;
         disk.delete(unfinished);
         var first = new Copy(1, content);
         try (var file = disk.create(unfinished, 2 * BLOCK_BYTES)) {
-            put(file, title, first);
+            put(file, descriptor, first);
         }
-        disk.rename(unfinished, title.name);
-        return new TwoCopyFile(title, disk.open(title.name), first, true);
+        disk.rename(unfinished, descriptor.name);
+        return new TwoCopyFile(descriptor, disk.open(descriptor.name), first, true);
     }
 
     /// Reads the content. Changes nothing.
     ///
     /// @throws CorruptLogException when both copies are damaged
-    static TwoCopyFile open(Disk disk, Title title) throws IOException {
-        var file = disk.open(title.name);
+    static TwoCopyFile open(Disk disk, Descriptor descriptor) throws IOException {
+        var file = disk.open(descriptor.name);
         try {
-            var first = Copy.read(file, title, 0);
-            var second = Copy.read(file, title, BLOCK_BYTES);
+            var first = Copy.read(file, descriptor, 0);
+            var second = Copy.read(file, descriptor, BLOCK_BYTES);
             var current = latest(first, second);
             if (current == null) {
                 throw LogFormat.corruption(
-                        title.name, 0, "neither copy of the " + title.what + " is sound");
+                        descriptor.name, 0, "neither copy of the " + descriptor.what + " is sound");
             }
             var isWhole = current.isSameAs(first) && current.isSameAs(second);
-            return new TwoCopyFile(title, file, current, isWhole);
+            return new TwoCopyFile(descriptor, file, current, isWhole);
         } catch (IOException | RuntimeException failure) {
             file.close();
             throw failure;
@@ -85,16 +85,16 @@ final class TwoCopyFile implements AutoCloseable {
             return false;
         }
         if (file.size() != 2 * BLOCK_BYTES) {
-            throw LogFormat.corruption(title.name, file.size(), "the file is cut off");
+            throw LogFormat.corruption(descriptor.name, file.size(), "the file is cut off");
         }
-        put(file, title, current);
+        put(file, descriptor, current);
         isWhole = true;
         return true;
     }
 
-    private static void put(DiskFile file, Title title, Copy copy) throws IOException {
-        file.write(0, copy.encoded(title));
-        file.write(BLOCK_BYTES, copy.encoded(title));
+    private static void put(DiskFile file, Descriptor descriptor, Copy copy) throws IOException {
+        file.write(0, copy.encoded(descriptor));
+        file.write(BLOCK_BYTES, copy.encoded(descriptor));
     }
 
     ByteBuffer content() {
@@ -105,7 +105,7 @@ final class TwoCopyFile implements AutoCloseable {
     /// the new one.
     void write(byte[] content) throws IOException {
         var next = new Copy(current.sequence + 1, content);
-        put(file, title, next);
+        put(file, descriptor, next);
         current = next;
     }
 
@@ -123,23 +123,24 @@ final class TwoCopyFile implements AutoCloseable {
             this.content = content;
         }
 
-        static @Nullable Copy read(DiskFile file, Title title, long position) throws IOException {
-            var bytes = ByteBuffer.allocate(HEAD_BYTES + title.contentBytes);
+        static @Nullable Copy read(DiskFile file, Descriptor descriptor, long position)
+                throws IOException {
+            var bytes = ByteBuffer.allocate(HEAD_BYTES + descriptor.contentBytes);
             file.read(position, bytes);
             if (bytes.hasRemaining()
-                    || bytes.flip().getInt() != title.magic
+                    || bytes.flip().getInt() != descriptor.magic
                     || bytes.getInt() != LogFormat.crc(bytes)) {
                 return null;
             }
             var sequence = bytes.getLong();
-            var content = new byte[title.contentBytes];
+            var content = new byte[descriptor.contentBytes];
             bytes.get(content);
             return new Copy(sequence, content);
         }
 
-        ByteBuffer encoded(Title title) {
-            var bytes = ByteBuffer.allocate(HEAD_BYTES + title.contentBytes);
-            bytes.putInt(title.magic).putInt(0).putLong(sequence).put(content).position(8);
+        ByteBuffer encoded(Descriptor descriptor) {
+            var bytes = ByteBuffer.allocate(HEAD_BYTES + descriptor.contentBytes);
+            bytes.putInt(descriptor.magic).putInt(0).putLong(sequence).put(content).position(8);
             return bytes.putInt(4, LogFormat.crc(bytes)).rewind();
         }
 

@@ -199,7 +199,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         private final long after;
         private final SnapshotDraft draft;
         private final CRC32C checksum = new CRC32C();
-        private final Watched stream;
+        private final CheckedStream stream;
         private long bytes;
         private boolean isOver;
 
@@ -208,7 +208,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             this.metadata = metadata;
             this.after = after;
             this.draft = draft;
-            this.stream = new Watched(draft.stream());
+            this.stream = new CheckedStream(draft.stream());
         }
 
         @Override
@@ -249,10 +249,10 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             draft.close();
         }
 
-        private final class Watched extends OutputStream {
+        private final class CheckedStream extends OutputStream {
             private final OutputStream out;
 
-            Watched(OutputStream out) {
+            CheckedStream(OutputStream out) {
                 this.out = out;
             }
 

@@ -28,12 +28,12 @@ class DirectFileTest {
     private static final int BYTES = 3 << 20;
     private static final byte JUNK = 0x55;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private FileDisk disk;
 
     @BeforeEach
     void open() throws IOException {
-        disk = FileDisk.open(folder);
+        disk = FileDisk.open(directory);
     }
 
     /// Where the way around the cache is closed there is nothing to test.
@@ -59,7 +59,7 @@ class DirectFileTest {
             }
             assertThat(read(file, 0, BYTES)).isEqualTo(model);
         }
-        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+        assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
     /// As after a restart: what is in the last page is only known to the disk.
@@ -81,7 +81,7 @@ class DirectFileTest {
             assertThat(read(file, 0, BYTES)).isEqualTo(model);
         }
 
-        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+        assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
     /// As a log does it: each at a slot, with what was written and what was not beside it.
@@ -97,7 +97,7 @@ class DirectFileTest {
             }
             assertThat(read(file, 0, BYTES)).isEqualTo(model);
         }
-        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+        assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
     @ParameterizedTest
@@ -109,8 +109,11 @@ class DirectFileTest {
             var end = 0;
             for (var i = 0; i < 60; i++) {
                 var length = length(random);
-                var room = BYTES - length;
-                var place = random.nextBoolean() ? Math.min(end, room) : random.nextInt(room + 1);
+                var freeBytes = BYTES - length;
+                var place =
+                        random.nextBoolean()
+                                ? Math.min(end, freeBytes)
+                                : random.nextInt(freeBytes + 1);
                 if (random.nextInt(3) > 0) {
                     writeInPlace(file, model, place, bytes(random, length));
                 } else {
@@ -122,7 +125,7 @@ class DirectFileTest {
                 assertThat(read(file, from, to)).isEqualTo(Arrays.copyOfRange(model, from, to));
             }
         }
-        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+        assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
     @Test
@@ -187,7 +190,7 @@ class DirectFileTest {
                 end += length;
             }
         }
-        assertThat(Files.readAllBytes(folder.resolve("file"))).isEqualTo(model);
+        assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
     @Test

@@ -96,11 +96,11 @@ class FileDiskTest {
 
     @Test
     void clearsWhatACrashLeftUnfinished() throws IOException {
-        var folder = temporary.resolve("a").resolve("b");
-        Files.write(folder.resolve("file.part"), new byte[10]);
+        var directory = temporary.resolve("a").resolve("b");
+        Files.write(directory.resolve("file.part"), new byte[10]);
         assertThat(disk.list()).isEmpty();
-        disk = FileDisk.open(folder);
-        assertThat(folder.resolve("file.part")).doesNotExist();
+        disk = FileDisk.open(directory);
+        assertThat(directory.resolve("file.part")).doesNotExist();
     }
 
     @Test

@@ -27,14 +27,14 @@ class LogOnFileDiskTest {
     private final RecordingDisk memory = new RecordingDisk();
     private final List<Entry> held = new ArrayList<>();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void hasTheSameBytesAsInMemory(long seed) throws IOException {
         var random = new SplittableRandom(seed);
         try (var first = SegmentedLog.open(memory, SEGMENT_BYTES);
-                var second = SegmentedLog.open(FileDisk.open(folder), SEGMENT_BYTES)) {
+                var second = SegmentedLog.open(FileDisk.open(directory), SEGMENT_BYTES)) {
             for (var term = 1; term <= 40; term++) {
                 var write = next(random, term);
                 first.write(write);
@@ -53,7 +53,7 @@ class LogOnFileDiskTest {
     }
 
     private void assertSameBytes(String name) throws IOException {
-        assertThat(Files.readAllBytes(folder.resolve(name))).isEqualTo(memory.bytes(name));
+        assertThat(Files.readAllBytes(directory.resolve(name))).isEqualTo(memory.bytes(name));
     }
 
     /// Sometimes drops entries.

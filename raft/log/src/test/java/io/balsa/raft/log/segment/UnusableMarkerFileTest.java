@@ -14,19 +14,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 class UnusableMarkerFileTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void aLogThatWasMarkedDoesNotOpenAgainAndSaysWhy() throws IOException {
-        var log = SegmentedLog.open(FileDisk.open(folder));
+        var log = SegmentedLog.open(FileDisk.open(directory));
         log.markUnusable("it has diverged");
         log.close();
 
-        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(folder)))
+        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(directory)))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("must not be used any more")
                 .hasMessageEndingWith("it has diverged");
-        assertThat(folder.resolve(UnusableMarkerFile.NAME))
+        assertThat(directory.resolve(UnusableMarkerFile.NAME))
                 .content()
                 .isEqualTo("it has diverged\n");
     }
@@ -34,10 +34,10 @@ class UnusableMarkerFileTest {
     /// A crash may happen after the file was created and before its text was written.
     @Test
     void aMarkCountsWithoutItsWords() throws IOException {
-        SegmentedLog.open(FileDisk.open(folder)).close();
-        Files.createFile(folder.resolve(UnusableMarkerFile.NAME));
+        SegmentedLog.open(FileDisk.open(directory)).close();
+        Files.createFile(directory.resolve(UnusableMarkerFile.NAME));
 
-        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(folder)))
+        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(directory)))
                 .isInstanceOf(CorruptLogException.class);
     }
 }

@@ -165,8 +165,8 @@ public final class DiskSnapshots implements SnapshotStore {
         if (newest.isEmpty()) {
             return;
         }
-        var room = newest.getFirst().id.bytes() / MERGED_PART;
-        while (bytes(merged) > room) {
+        var freeBytes = newest.getFirst().id.bytes() / MERGED_PART;
+        while (bytes(merged) > freeBytes) {
             merged = merged.subList(1, merged.size());
         }
         var used =

@@ -51,11 +51,11 @@ final class SnapshotBlockWriter {
         bytes += content.remaining();
         checksum.update(content.duplicate());
         while (content.hasRemaining()) {
-            var room = blockStart + BLOCK_BYTES - batch.position();
-            var count = Math.min(content.remaining(), room);
+            var freeBytes = blockStart + BLOCK_BYTES - batch.position();
+            var count = Math.min(content.remaining(), freeBytes);
             batch.put(content.slice(content.position(), count));
             content.position(content.position() + count);
-            if (count == room) {
+            if (count == freeBytes) {
                 closeBlock();
             }
         }
