@@ -23,10 +23,10 @@ final class BallotFile implements AutoCloseable {
     private static final int CONTENT_BYTES = 16;
     private static final long UNPROVEN = Long.MIN_VALUE;
     private static final long REPAIRING = Long.MIN_VALUE;
-    private static final TwoCopyFile.Descriptor TITLE =
+    private static final TwoCopyFile.Descriptor DESCRIPTOR =
             new TwoCopyFile.Descriptor("ballot", 0x42414C31, CONTENT_BYTES, "ballot"); // BAL1
 
-    private static final TwoCopyFile.Descriptor LOST_TITLE =
+    private static final TwoCopyFile.Descriptor LOST_DESCRIPTOR =
             new TwoCopyFile.Descriptor(
                     "lost", 0x4C4F5331, CONTENT_BYTES, "last lost entry"); // LOS1
 
@@ -40,12 +40,12 @@ final class BallotFile implements AutoCloseable {
 
     /// Does the file exist? It does once [#create(Disk)] has returned, also after a crash.
     static boolean exists(Disk disk) throws IOException {
-        return disk.exists(TITLE.name());
+        return disk.exists(DESCRIPTOR.name());
     }
 
     /// A new file that holds [Ballot#NONE].
     static BallotFile create(Disk disk) throws IOException {
-        var file = TwoCopyFile.create(disk, TITLE, encoded(Ballot.NONE));
+        var file = TwoCopyFile.create(disk, DESCRIPTOR, encoded(Ballot.NONE));
         return new BallotFile(file, Ballot.UNKNOWN);
     }
 
@@ -53,14 +53,14 @@ final class BallotFile implements AutoCloseable {
     ///
     /// @throws CorruptLogException when both copies are damaged
     static BallotFile open(Disk disk) throws IOException {
-        return new BallotFile(TwoCopyFile.open(disk, TITLE), lost(disk));
+        return new BallotFile(TwoCopyFile.open(disk, DESCRIPTOR), lost(disk));
     }
 
     private static EntryId lost(Disk disk) throws IOException {
-        if (!disk.exists(LOST_TITLE.name())) {
+        if (!disk.exists(LOST_DESCRIPTOR.name())) {
             return Ballot.UNKNOWN;
         }
-        try (var file = TwoCopyFile.open(disk, LOST_TITLE)) {
+        try (var file = TwoCopyFile.open(disk, LOST_DESCRIPTOR)) {
             var content = file.content();
             return new EntryId(content.getLong(), content.getLong());
         } catch (CorruptLogException _) {
@@ -88,14 +88,14 @@ final class BallotFile implements AutoCloseable {
             }
         }
         noteLost(disk, Ballot.UNKNOWN);
-        TwoCopyFile.create(disk, TITLE, encoded(Ballot.NONE.withCorruption(Ballot.UNKNOWN)))
+        TwoCopyFile.create(disk, DESCRIPTOR, encoded(Ballot.NONE.withCorruption(Ballot.UNKNOWN)))
                 .close();
     }
 
     /// This counts only while the ballot says that something was lost.
     private static void noteLost(Disk disk, EntryId last) throws IOException {
         var content = ByteBuffer.allocate(CONTENT_BYTES).putLong(last.term()).putLong(last.index());
-        TwoCopyFile.create(disk, LOST_TITLE, content.array()).close();
+        TwoCopyFile.create(disk, LOST_DESCRIPTOR, content.array()).close();
     }
 
     /// Repairs a copy that is damaged, or older than the other after a crash.

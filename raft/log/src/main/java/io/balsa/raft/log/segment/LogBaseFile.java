@@ -26,7 +26,7 @@ final class LogBaseFile implements AutoCloseable {
     }
 
     private static final int CONTENT_BYTES = 32;
-    private static final TwoCopyFile.Descriptor TITLE =
+    private static final TwoCopyFile.Descriptor DESCRIPTOR =
             new TwoCopyFile.Descriptor(
                     "base", 0x42415331, CONTENT_BYTES, "base of the log"); // BAS1
 
@@ -41,17 +41,17 @@ final class LogBaseFile implements AutoCloseable {
     }
 
     static boolean isName(String name) {
-        return name.equals(TITLE.name());
+        return name.equals(DESCRIPTOR.name());
     }
 
     /// Reads the base. Changes nothing.
     ///
     /// @throws CorruptLogException when both copies are damaged
     static LogBaseFile open(Disk disk) throws IOException {
-        if (!disk.exists(TITLE.name())) {
+        if (!disk.exists(DESCRIPTOR.name())) {
             return new LogBaseFile(disk, null, Base.NONE);
         }
-        var file = TwoCopyFile.open(disk, TITLE);
+        var file = TwoCopyFile.open(disk, DESCRIPTOR);
         return new LogBaseFile(disk, file, decoded(file.content()));
     }
 
@@ -61,7 +61,7 @@ final class LogBaseFile implements AutoCloseable {
     /// @return whether there was one
     boolean repair() throws IOException {
         if (file == null) {
-            file = TwoCopyFile.create(disk, TITLE, encoded(current));
+            file = TwoCopyFile.create(disk, DESCRIPTOR, encoded(current));
             return false;
         }
         return file.repair();
@@ -75,7 +75,7 @@ final class LogBaseFile implements AutoCloseable {
     /// the new one.
     void write(Base base) throws IOException {
         if (file == null) {
-            throw new IOException("the file " + TITLE.name() + " was never created");
+            throw new IOException("the file " + DESCRIPTOR.name() + " was never created");
         }
         file.write(encoded(base));
         current = base;
