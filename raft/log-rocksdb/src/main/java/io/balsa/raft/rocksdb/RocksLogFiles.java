@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 public final class RocksLogFiles implements LogFiles {
     private static final String DATABASE = "database";
     private static final String NEW = DATABASE + ".new";
-    private static final String DAMAGED = DATABASE + ".damaged";
+    private static final String QUARANTINED = DATABASE + ".damaged";
     private static final String OLD = DATABASE + ".old";
 
     private final Path directory;
@@ -53,7 +53,7 @@ public final class RocksLogFiles implements LogFiles {
         var database = directory.resolve(DATABASE);
         if (!Files.exists(database)) {
             // A replacement is complete before the damaged log is set aside.
-            if (!Files.exists(directory.resolve(DAMAGED))
+            if (!Files.exists(directory.resolve(QUARANTINED))
                     || !Files.exists(directory.resolve(NEW))) {
                 create(Ballot.NONE);
             }
@@ -98,7 +98,7 @@ public final class RocksLogFiles implements LogFiles {
         create(ballot().withCorruption(Ballot.UNKNOWN));
         // Of two damaged logs the first one is kept. The content of the second one came from other
         // members.
-        move(DATABASE, Files.exists(directory.resolve(DAMAGED)) ? OLD : DAMAGED);
+        move(DATABASE, Files.exists(directory.resolve(QUARANTINED)) ? OLD : QUARANTINED);
         move(NEW, DATABASE);
         FileDisk.deleteDirectory(directory.resolve(OLD));
     }
@@ -116,7 +116,7 @@ public final class RocksLogFiles implements LogFiles {
 
     @Override
     public void deleteQuarantined() throws IOException {
-        FileDisk.deleteDirectory(directory.resolve(DAMAGED));
+        FileDisk.deleteDirectory(directory.resolve(QUARANTINED));
     }
 
     void markUnusable(String reason) throws IOException {

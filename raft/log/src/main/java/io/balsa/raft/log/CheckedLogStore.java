@@ -80,7 +80,7 @@ public final class CheckedLogStore implements LogStore {
             checkRetry(write);
             checkBallot(write);
             checkEntries(write);
-            carryOut(write);
+            performWrite(write);
         } finally {
             writer.leave();
         }
@@ -143,7 +143,7 @@ public final class CheckedLogStore implements LogStore {
     }
 
     /// Readers are told of dropped entries before the write, and of new ones after it.
-    private void carryOut(LogWrite write) throws IOException {
+    private void performWrite(LogWrite write) throws IOException {
         var after = extent.after(write);
         if (after.losses() > extent.losses()) {
             var kept = new LogWrite(null, write.reset(), write.keepThrough(), List.of());
@@ -209,7 +209,7 @@ public final class CheckedLogStore implements LogStore {
                 () -> "%d to %d".formatted(firstIndex, lastIndex));
         var before = extent;
         var entries = store.read(firstIndex, lastIndex, bytesMax);
-        checkAnswer(entries, firstIndex, lastIndex, bytesMax);
+        checkResult(entries, firstIndex, lastIndex, bytesMax);
         var after = extent;
         if (before.losses() == after.losses()) {
             checkAgainst(before, entries, firstIndex);
@@ -217,7 +217,7 @@ public final class CheckedLogStore implements LogStore {
         return entries;
     }
 
-    private static void checkAnswer(
+    private static void checkResult(
             List<Entry> entries, long firstIndex, long lastIndex, long bytesMax) {
         var bytes = 0L;
         var index = firstIndex;

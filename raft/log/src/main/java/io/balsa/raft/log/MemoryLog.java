@@ -47,14 +47,14 @@ public final class MemoryLog implements LogStore {
                 ballot = write.ballot();
             }
             if (reset != null) {
-                beginBehind(reset);
+                resetAfter(reset);
             }
             truncateAfter(write.keepThrough());
             write.entries().forEach(this::append);
         }
     }
 
-    private void beginBehind(EntryId entry) {
+    private void resetAfter(EntryId entry) {
         chunks.clear();
         base = entry;
         lastIndex = entry.index();

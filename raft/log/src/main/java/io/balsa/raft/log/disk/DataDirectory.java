@@ -45,7 +45,7 @@ public final class DataDirectory implements AutoCloseable {
     /// Did this opening create the mark?
     private final boolean isNew;
 
-    private final Closeable claim = this::giveBack;
+    private final Closeable claim = this::releaseClaim;
 
     private final Set<String> disks = ConcurrentHashMap.newKeySet();
 
@@ -73,13 +73,13 @@ public final class DataDirectory implements AutoCloseable {
             throws IOException {
         var path = root.toAbsolutePath().normalize();
         FileDisk.createDirectory(path);
-        refuseUnknownFiles(path);
+        rejectUnknownFiles(path);
         var lockFile = lock(path);
         try {
             var expected = new Identity(Identity.VERSION, clusterId, member.value(), group);
             var isNew = !Files.exists(path.resolve(FORMAT));
             if (isNew) {
-                refuseUnknownFiles(path);
+                rejectUnknownFiles(path);
                 write(path, expected);
             } else {
                 checkIdentity(path, expected);
@@ -124,7 +124,7 @@ public final class DataDirectory implements AutoCloseable {
                 : OptionalLong.empty();
     }
 
-    private static void refuseUnknownFiles(Path path) throws IOException {
+    private static void rejectUnknownFiles(Path path) throws IOException {
         if (Files.exists(path.resolve(FORMAT))) {
             return;
         }
@@ -251,7 +251,7 @@ public final class DataDirectory implements AutoCloseable {
         return claim;
     }
 
-    private void giveBack() throws IOException {
+    private void releaseClaim() throws IOException {
         if (isNew) {
             for (var disk : disks) {
                 FileDisk.deleteDirectory(root.resolve(disk));

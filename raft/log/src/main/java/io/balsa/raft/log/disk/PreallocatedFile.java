@@ -21,10 +21,10 @@ final class PreallocatedFile {
     private static final long BYTES_MIN = 1 << 20;
 
     /// Other writes wait for one piece at most.
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     /// The pause after a piece that is not needed yet. It limits the rate to 64 MiB/s.
-    private static final long REST_NANOS = 4_000_000;
+    private static final long PAUSE_NANOS = 4_000_000;
 
     private final Path path;
     private @Nullable Filling filling;
@@ -74,7 +74,7 @@ final class PreallocatedFile {
 
         private void rest(long filled) {
             if (filled >= wanted) {
-                LockSupport.parkNanos(this, REST_NANOS);
+                LockSupport.parkNanos(this, PAUSE_NANOS);
             }
         }
     }
@@ -85,12 +85,12 @@ final class PreallocatedFile {
     }
 
     /// Fills a new file piece by piece. All at once would delay every other write.
-    private static void fillWithZeros(Path path, long bytes, LongConsumer onPiece)
+    private static void fillWithZeros(Path path, long bytes, LongConsumer onChunk)
             throws IOException {
         try (var channel = create(path, bytes)) {
-            var zeros = DiskFile.pages(PIECE_BYTES);
+            var zeros = DiskFile.pages(CHUNK_BYTES);
             for (var filled = 0L; filled < bytes; filled += zeros.limit()) {
-                onPiece.accept(filled);
+                onChunk.accept(filled);
                 zeros.clear().limit((int) Math.min(bytes - filled, zeros.capacity()));
                 while (zeros.hasRemaining()) {
                     channel.write(zeros);

@@ -21,7 +21,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     /// A damaged snapshot, and then a log that needs it.
     private static final int REPAIRS_MAX = 2;
 
-    private static final String SET_ASIDE =
+    private static final String QUARANTINED =
             " Set aside as .damaged; the other members send the data again.";
 
     /// So an operator knows why there is no leader although all members run.
@@ -58,7 +58,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         var repairs = new ArrayList<String>();
         while (true) {
             try {
-                var stores = openSound(log, snapshots);
+                var stores = openVerified(log, snapshots);
                 if (Ballot.UNKNOWN.equals(stores.log.recovery().ballot().lost())
                         && !repairs.isEmpty()) {
                     repairs.set(repairs.size() - 1, repairs.getLast() + NO_VOTES);
@@ -68,11 +68,11 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
             } catch (CorruptSnapshotException corruption) {
                 checkIsFirst(repairs, corruption);
                 DiskSnapshots.quarantine(snapshots);
-                repairs.add(corruption.corruption() + SET_ASIDE);
+                repairs.add(corruption.corruption() + QUARANTINED);
             } catch (CorruptLogException corruption) {
                 checkIsFirst(repairs, corruption);
                 log.replace();
-                repairs.add(corruption.corruption() + SET_ASIDE);
+                repairs.add(corruption.corruption() + QUARANTINED);
             }
         }
     }
@@ -84,7 +84,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    private static MemberStores openSound(LogFiles log, Disk snapshots) throws IOException {
+    private static MemberStores openVerified(LogFiles log, Disk snapshots) throws IOException {
         var stores = openUnchanged(log, snapshots);
         try {
             stores.verify();

@@ -72,12 +72,12 @@ final class BallotFile implements AutoCloseable {
     /// ballot is damaged too, the member begins without a term.
     ///
     /// @param last the last entry of the log, or [Ballot#UNKNOWN]
-    static void noteDamage(Disk disk, EntryId last) throws IOException {
+    static void recordCorruption(Disk disk, EntryId last) throws IOException {
         if (exists(disk)) {
             try (var file = open(disk)) {
                 var isFirst = !file.current.repairing();
                 var noted = file.current.withCorruption(last);
-                noteLost(disk, requireNonNull(noted.lost()));
+                recordLost(disk, requireNonNull(noted.lost()));
                 if (isFirst) {
                     QuarantinedFiles.delete(disk);
                     file.write(noted);
@@ -87,13 +87,13 @@ final class BallotFile implements AutoCloseable {
                 // It is written anew.
             }
         }
-        noteLost(disk, Ballot.UNKNOWN);
+        recordLost(disk, Ballot.UNKNOWN);
         TwoCopyFile.create(disk, DESCRIPTOR, encoded(Ballot.NONE.withCorruption(Ballot.UNKNOWN)))
                 .close();
     }
 
     /// This counts only while the ballot says that something was lost.
-    private static void noteLost(Disk disk, EntryId last) throws IOException {
+    private static void recordLost(Disk disk, EntryId last) throws IOException {
         var content = ByteBuffer.allocate(CONTENT_BYTES).putLong(last.term()).putLong(last.index());
         TwoCopyFile.create(disk, LOST_DESCRIPTOR, content.array()).close();
     }

@@ -73,7 +73,7 @@ final class EntryIndex {
     }
 
     /// The first segment with an entry after `index`, or null if there is none.
-    synchronized @Nullable Segment firstSegmentBehind(long index) {
+    synchronized @Nullable Segment firstSegmentAfter(long index) {
         for (var range : ranges.values()) {
             if (range.firstIndex + range.count > index + 1) {
                 return range.segment;
@@ -125,7 +125,7 @@ final class EntryIndex {
         }
         var end = lastFitting(firstIndex, Math.min(lastIndex, this.lastIndex), bytesMax) + 1;
         for (var index = firstIndex; index < end; ) {
-            var run = stretchOf(index).run(index, end);
+            var run = rangeOf(index).run(index, end);
             runs.add(run);
             index += run.offsets.length;
         }
@@ -135,9 +135,9 @@ final class EntryIndex {
 
     private long lastFitting(long firstIndex, long lastIndex, long bytesMax) {
         var index = firstIndex;
-        long bytes = stretchOf(index).payloadBytes(index);
+        long bytes = rangeOf(index).payloadBytes(index);
         while (index < lastIndex) {
-            bytes += stretchOf(index + 1).payloadBytes(index + 1);
+            bytes += rangeOf(index + 1).payloadBytes(index + 1);
             if (bytes > bytesMax) {
                 break;
             }
@@ -146,7 +146,7 @@ final class EntryIndex {
         return index;
     }
 
-    private SegmentRange stretchOf(long index) {
+    private SegmentRange rangeOf(long index) {
         return ranges.floorEntry(index).getValue();
     }
 

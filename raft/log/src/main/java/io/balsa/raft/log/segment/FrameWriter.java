@@ -55,16 +55,16 @@ final class FrameWriter {
         var mask = ZeroSectorMask.choose(plain, target.offset() + SLOT_BYTES);
         var payload = mask == 0 ? plain : masked(plain, mask);
         var bytes = LogFormat.recordBytes(payload.remaining());
-        if (!target.hasRoom(bytes)) {
+        if (!target.hasCapacity(bytes)) {
             var at = target.slot();
             RecordHeader.put(buffer, at, entry, previous, mask);
-            return putInPieces(target, at, payload);
+            return putInChunks(target, at, payload);
         }
         var at = target.place(bytes);
         clearLastSlot(at + bytes);
         RecordHeader.put(buffer, at, entry, previous, mask);
         buffer.put(at + SLOT_BYTES, payload, payload.position(), payload.remaining());
-        return sumUp(at, at + bytes);
+        return writeChecksum(at, at + bytes);
     }
 
     /// The rest of the last slot is padding.
@@ -75,7 +75,7 @@ final class FrameWriter {
     }
 
     /// Computes the sum of the record in place, and writes it to its beginning.
-    private int sumUp(int start, int end) {
+    private int writeChecksum(int start, int end) {
         crc.reset();
         LogFormat.add(crc, buffer, start + Integer.BYTES, end);
         var sum = (int) crc.getValue();
@@ -84,7 +84,7 @@ final class FrameWriter {
     }
 
     /// Writes a payload after its header at `at`, in several writes. The sum is part of the first.
-    private int putInPieces(Target target, int at, ByteBuffer payload) throws IOException {
+    private int putInChunks(Target target, int at, ByteBuffer payload) throws IOException {
         var padding = ByteBuffer.wrap(ZEROS, 0, -payload.remaining() & (SLOT_BYTES - 1));
         crc.reset();
         LogFormat.add(crc, buffer, at + Integer.BYTES, at + SLOT_BYTES);
@@ -139,7 +139,7 @@ final class FrameWriter {
             return origin + buffer.position();
         }
 
-        boolean hasRoom(int bytes) {
+        boolean hasCapacity(int bytes) {
             return bytes <= buffer.remaining();
         }
 

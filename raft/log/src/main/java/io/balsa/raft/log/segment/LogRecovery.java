@@ -94,7 +94,7 @@ final class LogRecovery {
             }
             if (scan.ending() != SegmentScan.Ending.SEALED) {
                 checkBase(scan);
-                takeBackUnfinishedRoll(scan, number + 1, last);
+                undoIncompleteRoll(scan, number + 1, last);
                 cut(scan);
                 segments.last().reopenToAppend(disk);
                 return;
@@ -111,7 +111,7 @@ final class LogRecovery {
                         file.name(), 0, "the segment belongs to another place or another log");
             }
             if (segments.isEmpty()) {
-                beginBehind(header.lastEntry(), BaseSource.HEADER);
+                resetAfter(header.lastEntry(), BaseSource.HEADER);
             } else if (!isLastEntry(header.lastEntry())) {
                 throw corruption(
                         file.name(),
@@ -138,13 +138,13 @@ final class LogRecovery {
     }
 
     private boolean isLastEntry(EntryId entry) {
-        var isNameless = baseSource == BaseSource.CUT && terms.list().isEmpty();
-        return isNameless
+        var isTermUnknown = baseSource == BaseSource.CUT && terms.list().isEmpty();
+        return isTermUnknown
                 ? entry.index() == terms.lastEntry().index()
                 : entry.equals(terms.lastEntry());
     }
 
-    private void beginBehind(EntryId entry, BaseSource how) {
+    private void resetAfter(EntryId entry, BaseSource how) {
         index.reset(entry.index());
         sizes.reset(entry.index());
         terms.reset(entry);
@@ -163,12 +163,12 @@ final class LogRecovery {
                     "the log begins behind %s here, and behind %s as its base was noted"
                             .formatted(terms.base(), base.entry()));
         }
-        terms.nameBase(entry);
+        terms.setBase(entry);
     }
 
     /// To continue in a new segment, it is created, the one before is sealed, and then it is used.
     /// After a crash in between, it is empty and not part of the log yet.
-    private void takeBackUnfinishedRoll(SegmentScan scan, long next, long last) throws IOException {
+    private void undoIncompleteRoll(SegmentScan scan, long next, long last) throws IOException {
         if (next > last) {
             return;
         }
@@ -212,9 +212,9 @@ final class LogRecovery {
     private void accept(SegmentScan scan, Frame frame) throws IOException {
         var next = frame.nextIndex();
         if (frame.base() != null) {
-            beginBehind(frame.base(), BaseSource.RESET);
+            resetAfter(frame.base(), BaseSource.RESET);
         } else if (next <= terms.base().index() && next >= 1 && baseSource != BaseSource.RESET) {
-            beginBehind(new EntryId(0, next - 1), BaseSource.CUT);
+            resetAfter(new EntryId(0, next - 1), BaseSource.CUT);
         } else if (next <= terms.base().index() || next > sizes.lastIndex() + 1) {
             throw scan.corruption("a frame starts at entry " + next + " and leaves a hole");
         } else {

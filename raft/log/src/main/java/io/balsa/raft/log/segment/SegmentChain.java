@@ -42,16 +42,16 @@ final class SegmentChain implements AutoCloseable {
 
     /// Chooses as much of `content` as fits into the next frame, and makes room for it, with a new
     /// segment if necessary. That is all of it, or as many entries as fit into a segment.
-    FrameContent makeRoom(FrameContent content, EntryId lastEntry) throws IOException {
+    FrameContent reserve(FrameContent content, EntryId lastEntry) throws IOException {
         var bytes = content.frameBytes();
         if (bytes <= last().freeBytes()) {
             announceNext();
             return content;
         }
         var smallest = content.first(1).frameBytes();
-        var segmentRoom = segmentBytes - Segment.OVERHEAD_BYTES;
-        if (bytes <= segmentRoom || smallest > last().freeBytes()) {
-            roll(Math.max(Math.min(bytes, segmentRoom), smallest), lastEntry);
+        var segmentCapacity = segmentBytes - Segment.OVERHEAD_BYTES;
+        if (bytes <= segmentCapacity || smallest > last().freeBytes()) {
+            roll(Math.max(Math.min(bytes, segmentCapacity), smallest), lastEntry);
         }
         return content.fitting(last().freeBytes());
     }

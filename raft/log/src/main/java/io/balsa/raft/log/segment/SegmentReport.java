@@ -58,7 +58,7 @@ public record SegmentReport(
                 before = frame.nextIndex() + frame.entries().size() - 1;
             } catch (CorruptLogException found) {
                 var isWhole = segment.file().size() >= segment.bytes();
-                var next = isWhole ? scan.skipDamage() : null;
+                var next = isWhole ? scan.skipCorruption() : null;
                 corruption.add(found.corruption() + around(before, next));
                 if (next == null) {
                     return;

@@ -48,7 +48,7 @@ final class SegmentScan {
         }
         var mark = FrameMarker.at(window.slot(segment.end()), segment.place(segment.end()));
         if (mark == null) {
-            judgeUnreadableMark();
+            classifyUnreadableMark();
             return null;
         }
         if (mark.previous() != segment.chain()) {
@@ -75,14 +75,14 @@ final class SegmentScan {
         if (frame != null) {
             segment.advance(opening.frameBytes(), frame.chain());
         } else {
-            judgeUnreadableFrame(opening);
+            classifyUnreadableFrame(opening);
         }
         return frame;
     }
 
     /// The size of the frame is known. It is an incomplete write if some of it is missing and
     /// nothing follows.
-    private void judgeUnreadableFrame(FrameMarker opening) throws IOException {
+    private void classifyUnreadableFrame(FrameMarker opening) throws IOException {
         var end = segment.end() + opening.frameBytes();
         contentEnd = window.contentEnd(segment.end(), segment.bytes());
         if (contentEnd > end) {
@@ -112,7 +112,7 @@ final class SegmentScan {
         return (offset | (SECTOR_BYTES - 1)) + 1;
     }
 
-    private void judgeUnreadableMark() throws IOException {
+    private void classifyUnreadableMark() throws IOException {
         var offset = segment.end();
         contentEnd = window.contentEnd(offset, segment.bytes());
         if (contentEnd == offset) {
@@ -124,14 +124,14 @@ final class SegmentScan {
             }
             isTornMark = true;
         } else {
-            judgeMissingMark(offset);
+            classifyMissingMark(offset);
         }
         ending = Ending.TORN;
     }
 
     /// The mark is missing completely: its sector was never written, and everything after it
     /// belongs to the same frame.
-    private void judgeMissingMark(int offset) throws IOException {
+    private void classifyMissingMark(int offset) throws IOException {
         if (!window.isEmpty(offset, Math.min(nextSector(offset), segment.bytes()))) {
             throw corruption("the mark of a frame is gone, though more of its sector is there");
         }
@@ -152,7 +152,7 @@ final class SegmentScan {
 
     /// Goes on with the next frame after damage. A mark is only valid in its place, so no payload
     /// is taken for one. Returns the mark, or null if no frame follows.
-    @Nullable FrameMarker skipDamage() throws IOException {
+    @Nullable FrameMarker skipCorruption() throws IOException {
         for (var at = segment.end() + SLOT_BYTES;
                 at <= segment.bytes() - SLOT_BYTES;
                 at += SLOT_BYTES) {
@@ -180,9 +180,9 @@ final class SegmentScan {
     ///
     /// @return the number of removed bytes
     int cut() throws IOException {
-        var behindMark = segment.end() + SLOT_BYTES;
-        zero(behindMark, contentEnd);
-        zero(segment.end(), behindMark);
+        var afterMark = segment.end() + SLOT_BYTES;
+        zero(afterMark, contentEnd);
+        zero(segment.end(), afterMark);
         ending = Ending.OPEN;
         return contentEnd - segment.end();
     }

@@ -142,7 +142,7 @@ public final class SegmentedLog implements LogStore {
     /// @throws CorruptLogException when the log must not be used any more, damaged or not
     public static void replace(Disk disk, int segmentBytes) throws IOException {
         UnusableMarkerFile.check(disk);
-        BallotFile.noteDamage(disk, DamagedLogEnd.of(disk));
+        BallotFile.recordCorruption(disk, CorruptLogEnd.of(disk));
         QuarantinedFiles.quarantine(disk, name -> Segment.isName(name) || LogBaseFile.isName(name));
         createFirstSegment(disk, segmentBytes);
     }
@@ -221,7 +221,7 @@ public final class SegmentedLog implements LogStore {
     private void append(FrameContent content) throws IOException {
         var left = content;
         do {
-            var frame = segments.makeRoom(left, terms.lastEntry());
+            var frame = segments.reserve(left, terms.lastEntry());
             var offset = segments.last().end() + frame.entriesOffset();
             writer.write(segments.last(), frame);
             note(frame, offset);
@@ -262,7 +262,7 @@ public final class SegmentedLog implements LogStore {
     /// is durable. The log then begins after the last entry before the remaining segments, since
     /// segments are deleted as a whole.
     private void deleteThrough(long lastIndex) throws IOException {
-        var holder = index.firstSegmentBehind(lastIndex);
+        var holder = index.firstSegmentAfter(lastIndex);
         var first = holder == null ? segments.last() : holder;
         if (first == segments.first()) {
             return;

@@ -53,7 +53,7 @@ final class TermStarts {
     }
 
     /// Sets the entry after which the log begins, if only its index was known.
-    void nameBase(EntryId entry) {
+    void setBase(EntryId entry) {
         check(entry.index() == base.index(), "a base keeps its place");
         base = entry;
     }

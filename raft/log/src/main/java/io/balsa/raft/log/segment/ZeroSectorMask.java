@@ -27,7 +27,7 @@ final class ZeroSectorMask {
         }
         var bytes = payload.duplicate();
         var mask = 0;
-        while (!showsInEverySector(bytes, offset, pattern(mask))) {
+        while (!hasBitsInEverySector(bytes, offset, pattern(mask))) {
             mask++;
         }
         return mask;
@@ -54,7 +54,7 @@ final class ZeroSectorMask {
         return mask * SPREAD;
     }
 
-    private static boolean showsInEverySector(ByteBuffer payload, int offset, long pattern) {
+    private static boolean hasBitsInEverySector(ByteBuffer payload, int offset, long pattern) {
         var length = payload.remaining();
         var end = alignedUp(length, SLOT_BYTES);
         var sector = alignedUp(offset, SECTOR_BYTES) - offset;

@@ -201,7 +201,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         private final CRC32C checksum = new CRC32C();
         private final CheckedStream stream;
         private long bytes;
-        private boolean isOver;
+        private boolean isEnded;
 
         /// @param after see [SnapshotId]
         CheckedDraft(SnapshotMetadata metadata, long after, SnapshotDraft draft) {
@@ -218,7 +218,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
 
         private void checkUsable() {
             check(
-                    !isOver,
+                    !isEnded,
                     "nobody uses a draft that failed, was finished or was closed",
                     () -> "the draft of " + metadata.last());
         }
@@ -228,7 +228,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             writer.enter();
             try {
                 checkUsable();
-                isOver = true;
+                isEnded = true;
                 var id = draft.finish();
                 var expected =
                         new SnapshotId(after, metadata.last(), bytes, (int) checksum.getValue());
@@ -245,7 +245,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
 
         @Override
         public void close() throws IOException {
-            isOver = true;
+            isEnded = true;
             draft.close();
         }
 
@@ -266,9 +266,9 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                 writer.enter();
                 try {
                     checkUsable();
-                    isOver = true; // Unless this succeeds.
+                    isEnded = true; // Unless this succeeds.
                     out.write(source, offset, length);
-                    isOver = false;
+                    isEnded = false;
                     checksum.update(source, offset, length);
                     bytes += length;
                 } finally {
@@ -294,7 +294,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                 new ConcurrentUseCheck(CONTRACT, "one thread at a time receives");
         private final SnapshotMetadata metadata;
         private final IncomingSnapshot incoming;
-        private boolean isOver;
+        private boolean isEnded;
 
         CheckedIncoming(SnapshotMetadata metadata, SnapshotId id, IncomingSnapshot incoming) {
             this.metadata = metadata;
@@ -316,7 +316,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
 
         private void checkUsable() {
             check(
-                    !isOver,
+                    !isEnded,
                     "nobody uses a reception that failed, was finished or was closed",
                     () -> "the reception of " + incoming.id());
         }
@@ -340,7 +340,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                 try {
                     incoming.write(bytes);
                 } catch (IOException failed) {
-                    isOver = true;
+                    isEnded = true;
                     throw failed;
                 }
                 check(
@@ -363,10 +363,10 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                 try {
                     incoming.finish();
                 } catch (IOException failed) {
-                    isOver = true;
+                    isEnded = true;
                     throw failed;
                 }
-                isOver = true;
+                isEnded = true;
                 checkFinished(metadata);
             } finally {
                 writer.leave();
@@ -375,7 +375,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
 
         @Override
         public void close() throws IOException {
-            isOver = true;
+            isEnded = true;
             incoming.close();
         }
     }

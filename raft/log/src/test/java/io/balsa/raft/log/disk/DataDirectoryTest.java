@@ -84,7 +84,7 @@ class DataDirectoryTest {
     void refusesToBeUsedTwiceAndNamesTheProcess() throws IOException {
         try (var first = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(first.path()).isEqualTo(path);
-            assertRefused()
+            assertRejected()
                     .hasMessageContaining("in use by process " + ProcessHandle.current().pid());
         }
         openAndClose();
@@ -131,7 +131,7 @@ class DataDirectoryTest {
     void refusesTheFolderOfAnotherGroup() throws IOException {
         DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
         DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
-        assertRefused()
+        assertRejected()
                 .hasMessageContaining("belongs to group 2, not to group 1")
                 .hasMessageContaining("choose another folder");
         assertThatThrownBy(() -> DataDirectory.open(path, CLUSTER, MEMBER, 3))
@@ -149,7 +149,7 @@ class DataDirectoryTest {
         openAndClose();
         var file = path.resolve("FORMAT");
         Files.writeString(file, Files.readString(file).replace("version = 1", "version = 7"));
-        assertRefused().hasMessageContaining("format version 7, and this program reads version 1");
+        assertRejected().hasMessageContaining("format version 7, and this program reads version 1");
     }
 
     @ParameterizedTest
@@ -157,14 +157,14 @@ class DataDirectoryTest {
     void refusesAFormatFileThatSaysNothing(String text) throws IOException {
         openAndClose();
         Files.writeString(path.resolve("FORMAT"), text);
-        assertRefused().hasMessageContaining("FORMAT cannot be read");
+        assertRejected().hasMessageContaining("FORMAT cannot be read");
     }
 
     @Test
     void refusesAFolderWithFilesOfSomebodyElseAndLeavesItAlone() throws IOException {
         Files.createDirectories(path);
         Files.writeString(path.resolve("thesis.txt"), "");
-        assertRefused().hasMessageContaining("thesis.txt").hasMessageContaining("empty folder");
+        assertRejected().hasMessageContaining("thesis.txt").hasMessageContaining("empty folder");
         assertThat(path.resolve("LOCK")).doesNotExist();
     }
 
@@ -188,7 +188,7 @@ class DataDirectoryTest {
         DataDirectory.open(path, CLUSTER, MEMBER).close();
     }
 
-    private AbstractThrowableAssert<?, ? extends Throwable> assertRefused() {
+    private AbstractThrowableAssert<?, ? extends Throwable> assertRejected() {
         return assertThatThrownBy(this::openAndClose).isInstanceOf(IOException.class);
     }
 }

@@ -36,25 +36,25 @@ class BallotFileTest {
             for (var bytes = 0; bytes <= ((Change.Write) change).bytes().length; bytes++) {
                 var torn = disk.copy();
                 TornWrite.after(bytes).apply(torn, change);
-                assertThat(mended(torn.copy())).isIn(OLD, NEW);
-                crashWhileMending(torn, random);
+                assertThat(repaired(torn.copy())).isIn(OLD, NEW);
+                crashWhileRepairing(torn, random);
             }
             disk.make(change);
         }
-        assertThat(mended(disk)).isEqualTo(NEW);
+        assertThat(repaired(disk)).isEqualTo(NEW);
     }
 
     /// After the first read, which also repairs the file, every later one must find the same
     /// ballot.
-    private static void crashWhileMending(RecordingDisk torn, SplittableRandom random)
+    private static void crashWhileRepairing(RecordingDisk torn, SplittableRandom random)
             throws IOException {
-        var mended = torn.copy();
-        var ballot = mended(mended);
-        for (var change : mended.changes()) {
+        var repaired = torn.copy();
+        var ballot = repaired(repaired);
+        for (var change : repaired.changes()) {
             var again = torn.copy();
             TornWrite.after(random.nextInt(((Change.Write) change).bytes().length))
                     .apply(again, change);
-            assertThat(mended(again)).isEqualTo(ballot);
+            assertThat(repaired(again)).isEqualTo(ballot);
             torn.make(change);
         }
     }
@@ -63,9 +63,9 @@ class BallotFileTest {
     void survivesEveryFlippedBit() throws IOException {
         var disk = diskWith(OLD);
         for (var bit = 0; bit < 8 * disk.bytes("ballot").length; bit++) {
-            var damaged = disk.copy();
-            damaged.bytes("ballot")[bit / 8] ^= (byte) (1 << (bit % 8));
-            assertThat(mended(damaged)).isEqualTo(OLD);
+            var corrupted = disk.copy();
+            corrupted.bytes("ballot")[bit / 8] ^= (byte) (1 << (bit % 8));
+            assertThat(repaired(corrupted)).isEqualTo(OLD);
         }
     }
 
@@ -91,7 +91,7 @@ class BallotFileTest {
             BallotFile.create(again.copy()).close();
             again.make(change);
         }
-        assertThat(mended(again)).isEqualTo(Ballot.NONE);
+        assertThat(repaired(again)).isEqualTo(Ballot.NONE);
     }
 
     private static RecordingDisk diskWith(Ballot ballot) throws IOException {
@@ -110,7 +110,7 @@ class BallotFileTest {
         return disk.changes();
     }
 
-    private static Ballot mended(RecordingDisk disk) throws IOException {
+    private static Ballot repaired(RecordingDisk disk) throws IOException {
         try (var file = BallotFile.open(disk)) {
             file.repair();
             return file.ballot();

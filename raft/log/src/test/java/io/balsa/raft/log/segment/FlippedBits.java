@@ -16,9 +16,9 @@ final class FlippedBits {
         var found = 0;
         for (var name : names) {
             for (var bit = 0; bit < 8 * disk.bytes(name).length; bit++) {
-                var damaged = disk.copy();
-                damaged.bytes(name)[bit / 8] ^= (byte) (1 << (bit % 8));
-                if (isTold(damaged, state, segmentBytes, "%s, bit %d".formatted(name, bit))) {
+                var corrupted = disk.copy();
+                corrupted.bytes(name)[bit / 8] ^= (byte) (1 << (bit % 8));
+                if (isTold(corrupted, state, segmentBytes, "%s, bit %d".formatted(name, bit))) {
                     found++;
                 }
             }
@@ -27,14 +27,14 @@ final class FlippedBits {
     }
 
     private static boolean isTold(
-            RecordingDisk damaged, State state, int segmentBytes, String place) {
-        try (var log = SegmentedLog.open(damaged, segmentBytes)) {
+            RecordingDisk corrupted, State state, int segmentBytes, String place) {
+        try (var log = SegmentedLog.open(corrupted, segmentBytes)) {
             if (!State.of(log).equals(state)) {
                 throw new AssertionError("something was lost to " + place);
             }
             return false;
         } catch (CorruptLogException expected) {
-            if (!damaged.changes().isEmpty()) {
+            if (!corrupted.changes().isEmpty()) {
                 throw new AssertionError("the disk was changed for " + place);
             }
             return true;

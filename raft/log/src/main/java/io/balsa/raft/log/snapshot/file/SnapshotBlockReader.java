@@ -65,12 +65,12 @@ final class SnapshotBlockReader {
         file.read(headerBytes + block * BLOCK_BYTES, batch);
         var length = batch.position();
         batch.limit(length);
-        while (validBlocks < count && isSound(validBlocks, length)) {
+        while (validBlocks < count && isValid(validBlocks, length)) {
             validBlocks++;
         }
     }
 
-    private boolean isSound(int place, int length) {
+    private boolean isValid(int place, int length) {
         var wanted = Math.min(bytes - (firstBlock + place) * CONTENT_BYTES, CONTENT_BYTES);
         var start = place * BLOCK_BYTES;
         return start + SUM_BYTES + wanted <= length

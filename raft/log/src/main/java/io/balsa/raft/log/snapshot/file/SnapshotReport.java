@@ -32,7 +32,7 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> corrupt
             Finished file = null;
             try {
                 file = Finished.read(disk, name);
-                corruption.addAll(damagedBlocks(disk, name));
+                corruption.addAll(corruptBlocks(disk, name));
                 // After a file that cannot be opened, nobody knows whether another one is missing.
                 if (isNeeded && file.id().isDelta() && (before != null || reports.isEmpty())) {
                     file.checkFollows(before);
@@ -46,7 +46,7 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> corrupt
         return reports;
     }
 
-    private static List<String> damagedBlocks(Disk disk, String name) throws IOException {
+    private static List<String> corruptBlocks(Disk disk, String name) throws IOException {
         var corruption = new ArrayList<String>();
         var more = 0L;
         try (var part = SnapshotPart.open(disk, name)) {

@@ -23,7 +23,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
     private final GrowingFile file;
     private final SnapshotBlockWriter blocks;
     private boolean isBroken;
-    private boolean isOver;
+    private boolean isEnded;
 
     private StoredIncomingSnapshot(
             DiskSnapshots store,
@@ -61,7 +61,9 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
             if (!SnapshotHeader.decoded(header, name).names(id)) {
                 throw new CorruptSnapshotException(name + " is of another snapshot than " + id);
             }
-            blocks = soundBlocks(new SnapshotBlockReader(found, header, id.bytes()), id, checksum);
+            blocks =
+                    countValidBlocks(
+                            new SnapshotBlockReader(found, header, id.bytes()), id, checksum);
         }
         var file = disk.grow(name);
         try {
@@ -78,7 +80,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
         }
     }
 
-    private static long soundBlocks(SnapshotBlockReader reader, SnapshotId id, CRC32C checksum)
+    private static long countValidBlocks(SnapshotBlockReader reader, SnapshotId id, CRC32C checksum)
             throws IOException {
         var content = ByteBuffer.allocate(SnapshotFormat.CONTENT_BYTES);
         var whole = id.bytes() / SnapshotFormat.CONTENT_BYTES;
@@ -121,7 +123,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
     }
 
     private void checkUsable() throws IOException {
-        if (isBroken || isOver) {
+        if (isBroken || isEnded) {
             throw new IOException("the reception of the snapshot %s has ended".formatted(id));
         }
     }
@@ -134,7 +136,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
     }
 
     private void drop() throws IOException {
-        isOver = true;
+        isEnded = true;
         file.close();
         store.drop(this);
     }
@@ -151,7 +153,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
             blocks.finish();
             file.close();
             store.publish(this);
-            isOver = true;
+            isEnded = true;
         } catch (SnapshotGapException gap) {
             drop();
             throw gap;
@@ -164,10 +166,10 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
 
     @Override
     public void close() throws IOException {
-        if (isOver) {
+        if (isEnded) {
             return;
         }
-        isOver = true;
+        isEnded = true;
         try (file) {
             if (!isBroken) {
                 blocks.keepWholeBlocks();

@@ -14,11 +14,11 @@ import java.io.IOException;
 
 /// Finds the last entry of a log that is damaged somewhere before it. The last frame says with
 /// which entry the log ended, and it can be read without those before it.
-final class DamagedLogEnd {
+final class CorruptLogEnd {
     private final Segment segment;
     private final FileWindow window;
 
-    private DamagedLogEnd(Segment segment) {
+    private CorruptLogEnd(Segment segment) {
         this.segment = segment;
         window = new FileWindow(segment.file(), segment.bytes());
     }
@@ -29,7 +29,7 @@ final class DamagedLogEnd {
         for (var name : disk.list().reversed()) {
             if (Segment.isName(name)) {
                 try (var file = disk.open(name)) {
-                    var entry = new DamagedLogEnd(open(file)).lastEntry(isLast);
+                    var entry = new CorruptLogEnd(open(file)).lastEntry(isLast);
                     if (entry != null) {
                         return entry;
                     }

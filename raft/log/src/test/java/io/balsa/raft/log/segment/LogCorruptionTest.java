@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /// Checks that changes of durable data are found, and that the log does not make them worse.
-class LogDamageTest {
+class LogCorruptionTest {
     private static final int SEGMENT_BYTES = 4096;
 
     private RecordingDisk disk;
@@ -94,14 +94,14 @@ class LogDamageTest {
     void findsEverySectorThatIsGoneFromTheMiddle() throws IOException {
         for (var name : segments().subList(0, segments().size() - 1)) {
             for (var sector = 0; sector < disk.bytes(name).length; sector += 512) {
-                var damaged = disk.copy();
-                var bytes = damaged.bytes(name);
+                var corrupted = disk.copy();
+                var bytes = corrupted.bytes(name);
                 var isUsed = !isZero(Arrays.copyOfRange(bytes, sector, sector + 512));
                 Arrays.fill(bytes, sector, sector + 512, (byte) 0);
                 if (isUsed) {
-                    assertIsDamage(damaged, name);
+                    assertIsCorruption(corrupted, name);
                 } else {
-                    assertThat(recover(damaged)).isEqualTo(state);
+                    assertThat(recover(corrupted)).isEqualTo(state);
                 }
             }
         }
@@ -115,9 +115,9 @@ class LogDamageTest {
         var last = (Change.Write) history.disk().changes().getLast();
         assertThat(last.name()).isEqualTo(name);
         for (var sector = 0; sector < last.position(); sector += 512) {
-            var damaged = history.disk().copy();
-            Arrays.fill(damaged.bytes(name), sector, sector + 512, (byte) 0);
-            assertIsDamage(damaged, name);
+            var corrupted = history.disk().copy();
+            Arrays.fill(corrupted.bytes(name), sector, sector + 512, (byte) 0);
+            assertIsCorruption(corrupted, name);
         }
     }
 
@@ -126,26 +126,26 @@ class LogDamageTest {
     void findsAHoleInTheLastFrameOnceTheNextSegmentIsBegun() throws IOException {
         var changes = new RandomLogHistory(7, SEGMENT_BYTES, 12).disk().changes();
         var begun = changes.indexOf(new Change.Create(Segment.name(2), SEGMENT_BYTES));
-        var damaged = new RecordingDisk();
-        changes.subList(0, begun + 1).forEach(damaged::make);
-        damaged = damaged.copy();
-        var bytes = damaged.bytes(Segment.name(1));
+        var corrupted = new RecordingDisk();
+        changes.subList(0, begun + 1).forEach(corrupted::make);
+        corrupted = corrupted.copy();
+        var bytes = corrupted.bytes(Segment.name(1));
         var end = bytes.length;
         while (bytes[end - 1] == 0) {
             end--;
         }
         Arrays.fill(bytes, end - LogFormat.SLOT_BYTES, end, (byte) 0);
-        assertIsDamage(damaged, Segment.name(1));
+        assertIsCorruption(corrupted, Segment.name(1));
     }
 
     @Test
     void findsAMarkThatIsGoneWithoutItsSector() throws IOException {
         var history = new RandomLogHistory(3, 1 << 16, 40);
         var last = (Change.Write) history.disk().changes().getLast();
-        var damaged = history.disk().copy();
+        var corrupted = history.disk().copy();
         var mark = last.position();
-        Arrays.fill(damaged.bytes(last.name()), mark, mark + LogFormat.SLOT_BYTES, (byte) 0);
-        assertIsDamage(damaged, last.name());
+        Arrays.fill(corrupted.bytes(last.name()), mark, mark + LogFormat.SLOT_BYTES, (byte) 0);
+        assertIsCorruption(corrupted, last.name());
     }
 
     private static boolean isZero(byte[] bytes) {
@@ -156,9 +156,9 @@ class LogDamageTest {
     void findsFilesThatAreCutOff() {
         for (var name : segments()) {
             for (var length = 0; length < disk.bytes(name).length; length += 37) {
-                var damaged = disk.copy();
-                damaged.replace(name, Arrays.copyOf(disk.bytes(name), length));
-                assertIsDamage(damaged, name);
+                var corrupted = disk.copy();
+                corrupted.replace(name, Arrays.copyOf(disk.bytes(name), length));
+                assertIsCorruption(corrupted, name);
             }
         }
     }
@@ -166,12 +166,12 @@ class LogDamageTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 31, 32, 4095, 4096, 4100, 4128, 8191})
     void losesNoBallotToAFileThatIsCutOff(int length) throws IOException {
-        var damaged = disk.copy();
-        damaged.replace("ballot", Arrays.copyOf(disk.bytes("ballot"), length));
+        var corrupted = disk.copy();
+        corrupted.replace("ballot", Arrays.copyOf(disk.bytes("ballot"), length));
         if (length >= 4128) {
-            assertThat(recover(damaged)).isEqualTo(state);
+            assertThat(recover(corrupted)).isEqualTo(state);
         } else {
-            assertIsDamage(damaged, "ballot");
+            assertIsCorruption(corrupted, "ballot");
         }
     }
 
@@ -179,7 +179,7 @@ class LogDamageTest {
     void findsFilesThatAreMissing() {
         for (var name : disk.list()) {
             if (!name.equals("base")) {
-                assertIsDamage(without(name), "");
+                assertIsCorruption(without(name), "");
             }
         }
     }
@@ -187,33 +187,33 @@ class LogDamageTest {
     /// The file would only say which entries were purged, and no segment is missing.
     @Test
     void makesTheBaseOfALogAgainThatWasNeverPurged() throws IOException {
-        var damaged = without("base");
-        assertThat(recover(damaged)).isEqualTo(state);
-        assertThat(damaged.bytes("base")).isEqualTo(disk.bytes("base"));
+        var corrupted = without("base");
+        assertThat(recover(corrupted)).isEqualTo(state);
+        assertThat(corrupted.bytes("base")).isEqualTo(disk.bytes("base"));
     }
 
     private RecordingDisk without(String name) {
-        var damaged = disk.copy();
-        damaged.delete(name);
-        damaged.changes().clear();
-        return damaged;
+        var corrupted = disk.copy();
+        corrupted.delete(name);
+        corrupted.changes().clear();
+        return corrupted;
     }
 
     @Test
     void findsSegmentsThatChangedPlaces() {
-        var damaged = disk.copy();
-        damaged.replace(segments().get(0), disk.bytes(segments().get(1)));
-        damaged.replace(segments().get(1), disk.bytes(segments().get(0)));
-        assertIsDamage(damaged, segments().getFirst());
+        var corrupted = disk.copy();
+        corrupted.replace(segments().get(0), disk.bytes(segments().get(1)));
+        corrupted.replace(segments().get(1), disk.bytes(segments().get(0)));
+        assertIsCorruption(corrupted, segments().getFirst());
     }
 
     @Test
     void findsASegmentOfAnotherLog() throws IOException {
         var other = new RandomLogHistory(8, SEGMENT_BYTES, 16).disk();
         for (var name : segments()) {
-            var damaged = disk.copy();
-            damaged.replace(name, other.bytes(name).clone());
-            assertIsDamage(damaged, "");
+            var corrupted = disk.copy();
+            corrupted.replace(name, other.bytes(name).clone());
+            assertIsCorruption(corrupted, "");
         }
     }
 
@@ -222,10 +222,10 @@ class LogDamageTest {
     void findsAFrameOfAnotherLog() throws IOException {
         disk = logOfTwoWrites((byte) 1);
         var last = (Change.Write) logOfTwoWrites((byte) 2).changes().getLast();
-        var damaged = disk.copy();
-        damaged.make(last);
-        damaged.changes().clear();
-        assertIsDamage(damaged, last.name());
+        var corrupted = disk.copy();
+        corrupted.make(last);
+        corrupted.changes().clear();
+        assertIsCorruption(corrupted, last.name());
     }
 
     private static RecordingDisk logOfTwoWrites(byte content) throws IOException {
@@ -242,9 +242,9 @@ class LogDamageTest {
 
     @Test
     void findsAFileThatIsNoSegment() {
-        var damaged = disk.copy();
-        damaged.replace(segments().getFirst(), "no log at all\n".repeat(600).getBytes(UTF_8));
-        assertIsDamage(damaged, segments().getFirst());
+        var corrupted = disk.copy();
+        corrupted.replace(segments().getFirst(), "no log at all\n".repeat(600).getBytes(UTF_8));
+        assertIsCorruption(corrupted, segments().getFirst());
     }
 
     @Test
@@ -279,13 +279,13 @@ class LogDamageTest {
         return disk.list().stream().filter(Segment::isName).toList();
     }
 
-    private static void assertIsDamage(RecordingDisk damaged, String name) {
-        assertThatThrownBy(() -> recover(damaged))
+    private static void assertIsCorruption(RecordingDisk corrupted, String name) {
+        assertThatThrownBy(() -> recover(corrupted))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining(name)
                 .hasMessageContaining("offset")
                 .hasMessageContaining("Keep a copy");
-        assertThat(damaged.changes()).isEmpty();
+        assertThat(corrupted.changes()).isEmpty();
     }
 
     private static State recover(RecordingDisk disk) throws IOException {

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Checks that changes of durable data are also found in a log that was purged and reset.
-class PurgedLogDamageTest {
+class PurgedLogCorruptionTest {
     private static final int SEGMENT_BYTES = 4096;
 
     private RandomLogHistory history;
@@ -43,18 +43,18 @@ class PurgedLogDamageTest {
     @Test
     void findsFilesThatAreMissing() {
         for (var name : disk.list()) {
-            var damaged = disk.copy();
-            damaged.delete(name);
-            assertIsDamage(damaged);
+            var corrupted = disk.copy();
+            corrupted.delete(name);
+            assertIsCorruption(corrupted);
         }
     }
 
     @Test
     void findsABaseThatIsCutOff() {
         for (var length = 0; length < 4096 + 48; length += 16) {
-            var damaged = disk.copy();
-            damaged.replace("base", Arrays.copyOf(disk.bytes("base"), length));
-            assertIsDamage(damaged);
+            var corrupted = disk.copy();
+            corrupted.replace("base", Arrays.copyOf(disk.bytes("base"), length));
+            assertIsCorruption(corrupted);
         }
     }
 
@@ -66,9 +66,9 @@ class PurgedLogDamageTest {
             earlier.make(change);
             var isOlder = !Arrays.equals(baseOf(earlier), baseOf(disk));
             if (change instanceof Change.Delete && isOlder) {
-                var damaged = disk.copy();
-                damaged.replace("base", earlier.bytes("base").clone());
-                assertIsDamage(damaged);
+                var corrupted = disk.copy();
+                corrupted.replace("base", earlier.bytes("base").clone());
+                assertIsCorruption(corrupted);
             }
         }
     }
@@ -89,12 +89,12 @@ class PurgedLogDamageTest {
         return disk.list().stream().filter(Segment::isName).toList();
     }
 
-    private static void assertIsDamage(RecordingDisk damaged) {
-        damaged.changes().clear();
-        assertThatThrownBy(() -> SegmentedLog.open(damaged, SEGMENT_BYTES).close())
+    private static void assertIsCorruption(RecordingDisk corrupted) {
+        corrupted.changes().clear();
+        assertThatThrownBy(() -> SegmentedLog.open(corrupted, SEGMENT_BYTES).close())
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("offset")
                 .hasMessageContaining("Keep a copy");
-        assertThat(damaged.changes()).isEmpty();
+        assertThat(corrupted.changes()).isEmpty();
     }
 }
