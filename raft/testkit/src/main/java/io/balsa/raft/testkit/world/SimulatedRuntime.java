@@ -39,8 +39,8 @@ public final class SimulatedRuntime implements NodeRuntime {
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        answer.run();
+    public void callBack(Runnable callback) {
+        callback.run();
     }
 
     public boolean isAlive() {
