@@ -41,8 +41,8 @@ public abstract class LogPurgeContract extends LogReadersContract {
         assertThat(read(151, 200)).isEqualTo(entries.subList(150, 200));
         assertThat(read(100, 200))
                 .satisfiesAnyOf(
-                        answer -> assertThat(answer).isEmpty(),
-                        answer -> assertThat(answer).isEqualTo(entries.subList(99, 200)));
+                        result -> assertThat(result).isEmpty(),
+                        result -> assertThat(result).isEqualTo(entries.subList(99, 200)));
         reopen();
         assertBeginsBehindAtMost(new EntryId(1, 150));
         assertHolds(entries, 200);

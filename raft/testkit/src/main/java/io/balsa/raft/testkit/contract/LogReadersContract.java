@@ -84,8 +84,8 @@ public abstract class LogReadersContract extends LogStoreFixture {
             var random = new SplittableRandom(2);
             for (var i = 0; i < 2_000; i++) {
                 var first = 1 + random.nextInt(1_900);
-                var answer = read(first, first + 30);
-                assertThat(answer).isEqualTo(entries.subList(first - 1, first - 1 + answer.size()));
+                var result = read(first, first + 30);
+                assertThat(result).isEqualTo(entries.subList(first - 1, first - 1 + result.size()));
             }
             assertThat(read(1_990, 2_000)).isNotNull();
         } catch (IOException | RuntimeException | AssertionError failure) {
