@@ -68,7 +68,7 @@ final class LinearizationSearch<S, I, O> {
     }
 
     Verdict verdict(String key) {
-        var answered = unexplained;
+        var completed = unexplained;
         levels.push(new Level<>(state, null, candidates()));
         while (unexplained > 0 && !levels.isEmpty()) {
             var level = levels.element();
@@ -83,7 +83,7 @@ final class LinearizationSearch<S, I, O> {
         }
         return unexplained == 0
                 ? new Verdict.Linearizable()
-                : new Verdict.NotLinearizable(key, answered - fewestUnexplained, operations);
+                : new Verdict.NotLinearizable(key, completed - fewestUnexplained, operations);
     }
 
     private void tryToPlace(int number) {

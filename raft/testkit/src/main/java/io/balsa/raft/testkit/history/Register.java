@@ -63,8 +63,8 @@ public final class Register
     }
 
     @Override
-    public boolean isRead(Action action, Result answer) {
-        return switch (answer) {
+    public boolean isRead(Action action, Result result) {
+        return switch (result) {
             case Result.Value _ -> true;
             case Result.Done _ -> false;
             case Result.Deleted(var existed) -> !existed;

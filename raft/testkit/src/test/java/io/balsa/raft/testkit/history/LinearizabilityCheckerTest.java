@@ -231,8 +231,8 @@ class LinearizabilityCheckerTest {
         ended(client, new Action.Get(), new Result.Value(seen), invoked, returned);
     }
 
-    private void ended(int client, Action action, Result answer, long invoked, long returned) {
-        operations.add(new RecordedOperation<>(client, "k", action, invoked, returned, answer));
+    private void ended(int client, Action action, Result result, long invoked, long returned) {
+        operations.add(new RecordedOperation<>(client, "k", action, invoked, returned, result));
     }
 
     private void open(int client, Action action, long invoked) {
