@@ -31,9 +31,9 @@ final class LivenessCheck<R> {
     private final SimulatedTime time;
     private final Scenario scenario;
     private final OperatorRequests<R> operatorRequests;
-    private int unanswered;
+    private int outstanding;
 
-    private record Question(String key, Action action) {}
+    private record Request(String key, Action action) {}
 
     LivenessCheck(SimulatedGroup<R> group, SimulatedTime time, Scenario scenario) {
         this.group = group;
@@ -49,15 +49,15 @@ final class LivenessCheck<R> {
         var members = group.properMembers();
         for (var member : members) {
             var write = new Action.Put("after-" + member.id());
-            ask(client, member, new Question("k0", write));
+            submit(client, member, new Request("k0", write));
         }
-        await("an answer to a write through each member", () -> unanswered == 0);
+        await("an answer to a write through each member", () -> outstanding == 0);
         for (var member : members) {
             for (var key = 0; key < scenario.keys(); key++) {
-                ask(client, member, new Question("k" + key, new Action.Get()));
+                submit(client, member, new Request("k" + key, new Action.Get()));
             }
         }
-        await("an answer to a read of each key at each member", () -> unanswered == 0);
+        await("an answer to a read of each key at each member", () -> outstanding == 0);
         await("equal state on all members", () -> isAgreed() && isEqual());
         group.removedMembers().stream()
                 .filter(member -> !canLearnOfRemoval(member))
@@ -88,8 +88,8 @@ final class LivenessCheck<R> {
                                 .toList());
         var leader = group.leader();
         voters.sort(comparing(member -> member != leader));
-        var ill = voters.subList(0, (voters.size() - 1) / 2);
-        for (var member : ill) {
+        var faulty = voters.subList(0, (voters.size() - 1) / 2);
+        for (var member : faulty) {
             if (random.nextInt(3) == 0) {
                 member.machine().disk().limitCapacity(0);
             } else {
@@ -97,14 +97,14 @@ final class LivenessCheck<R> {
             }
         }
         for (var write = 0; write < ILL_DISK_WRITES; write++) {
-            var value = new Action.Put("without-" + ill.size() + "-" + write);
-            ask(client, voters.getLast(), new Question("k0", value));
-            await("an answer to a write", ILL_DISK_TIMEOUTS, () -> unanswered == 0);
+            var value = new Action.Put("without-" + faulty.size() + "-" + write);
+            submit(client, voters.getLast(), new Request("k0", value));
+            await("an answer to a write", ILL_DISK_TIMEOUTS, () -> outstanding == 0);
         }
-        if (!ill.isEmpty() && group.leader() != leader) {
+        if (!faulty.isEmpty() && group.leader() != leader) {
             group.coverage().count("leaderships given up for a disk");
         }
-        for (var member : ill) {
+        for (var member : faulty) {
             member.machine().disk().limitCapacity(Long.MAX_VALUE);
             member.machine().unhangDisk();
         }
@@ -161,16 +161,16 @@ final class LivenessCheck<R> {
 
     /// Repeats the request until there is an answer, or the member has left the group: an earlier
     /// removal may have been carried out only now.
-    private void ask(SimulatedClient<R> client, SimulatedMember<R> member, Question question) {
-        unanswered++;
-        client.ask(
+    private void submit(SimulatedClient<R> client, SimulatedMember<R> member, Request request) {
+        outstanding++;
+        client.submit(
                 member,
-                question.key,
-                question.action,
+                request.key,
+                request.action,
                 isAnswered -> {
-                    unanswered--;
+                    outstanding--;
                     if (!isAnswered && group.properMembers().contains(member)) {
-                        ask(client, member, question);
+                        submit(client, member, request);
                     }
                 });
     }
