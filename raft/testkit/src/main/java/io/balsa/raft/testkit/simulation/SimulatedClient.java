@@ -35,7 +35,7 @@ final class SimulatedClient<R> {
     private final Scenario scenario;
     private final RandomGenerator random;
     private final Map<String, @Nullable String> seen = new HashMap<>();
-    private int asked;
+    private int sent;
     private boolean isDone;
 
     /// Shared by all clients.
@@ -106,23 +106,23 @@ final class SimulatedClient<R> {
 
     private void askSomething() {
         var key = "k" + random.nextInt(scenario.keys());
-        var value = "c" + number + "-" + asked++;
+        var value = "c" + number + "-" + sent++;
         var action = RegisterActionGenerator.draw(random, value, seen.get(key));
         var member = group.members().get(random.nextInt(group.members().size()));
         if (random.nextInt(8) == 0) {
             askLocally(member, key);
         }
-        ask(member, key, action, _ -> begin());
+        submit(member, key, action, _ -> begin());
     }
 
     /// Sends one request to one member. When it is over, calls `then` with whether it was answered.
-    void ask(SimulatedMember<R> member, String key, Action action, Consumer<Boolean> then) {
+    void submit(SimulatedMember<R> member, String key, Action action, Consumer<Boolean> then) {
         var request = new Request(key, action, then);
         group.trace()
                 .note(
                         Fingerprint.mix(member.id().value(), request.entry),
                         () -> "client " + number + " asks " + member.id() + " " + action);
-        desk.time().after(patience(), () -> request.end("given up", false, () -> {}));
+        desk.time().after(timeoutNanos(), () -> request.end("given up", false, () -> {}));
         desk.time()
                 .after(
                         travel(),
@@ -211,7 +211,7 @@ final class SimulatedClient<R> {
             return;
         }
         if (answer != null) {
-            desk.time().after(travel(), () -> answered(request, answer));
+            desk.time().after(travel(), () -> complete(request, answer));
             return;
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -225,7 +225,7 @@ final class SimulatedClient<R> {
         }
     }
 
-    private void answered(Request request, Result answer) {
+    private void complete(Request request, Result answer) {
         request.end(
                 "answered",
                 true,
@@ -242,7 +242,7 @@ final class SimulatedClient<R> {
     }
 
     /// Long enough for an election, or very short.
-    private long patience() {
+    private long timeoutNanos() {
         var timeouts = random.nextDouble(PATIENCE_TIMEOUTS_MAX);
         return (long) (timeouts * scenario.timing().electionMaxNanos());
     }
