@@ -25,13 +25,13 @@ final class OperatorRequests<R> {
     /// Requests a change from `member`. If the answer is success, the change must be committed and
     /// complete.
     void send(SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
-        ask(member, change, expected, this::checkDone);
+        submit(member, change, expected, this::checkDone);
     }
 
     /// Requests a change that must be refused.
     void sendWrong(SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
         group.coverage().count("operator: INVALID_CHANGE");
-        ask(
+        submit(
                 member,
                 change,
                 expected,
@@ -43,20 +43,20 @@ final class OperatorRequests<R> {
                                                 "%s is answered with %s".formatted(change, done))));
     }
 
-    private void ask(
+    private void submit(
             SimulatedMember<R> member,
             MembershipChange change,
             @Nullable EntryId expected,
             Consumer<MembershipEntry> onDone) {
-        var words = "%s is asked for %s".formatted(member.id(), change);
-        group.note(words.hashCode(), words);
+        var description = "%s is asked for %s".formatted(member.id(), change);
+        group.note(description.hashCode(), description);
         member.reach((process, life) -> {
             var membership = life.node().membership();
             var answer =
                     expected == null
                             ? membership.change(change)
                             : membership.change(change, expected);
-            hear(answer, "changes", process::isAlive, onDone);
+            observe(answer, "changes", process::isAlive, onDone);
         });
     }
 
@@ -69,21 +69,21 @@ final class OperatorRequests<R> {
                     to == null
                             ? membership.transferLeadership()
                             : membership.transferLeadership(to);
-            hear(answer, "transfers", process::isAlive, _ -> {});
+            observe(answer, "transfers", process::isAlive, _ -> {});
         });
     }
 
     /// Asks `member` to accept `lost` again with the data that it has.
     void sendAllowance(SimulatedMember<R> member, MemberId lost) {
         member.reach((process, life) ->
-                hear(
+                observe(
                         life.node().membership().allowNextRevert(lost, true),
                         "allowances",
                         process::isAlive,
                         _ -> {}));
     }
 
-    private <T> void hear(
+    private <T> void observe(
             CompletableFuture<T> answer, String what, BooleanSupplier isAlive, Consumer<T> onDone) {
         var _ =
                 answer.whenComplete((done, failure) -> {
