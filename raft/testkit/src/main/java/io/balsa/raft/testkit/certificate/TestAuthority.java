@@ -19,10 +19,11 @@ public final class TestAuthority {
 
     /// A certificate and its key in PEM form.
     public record Issued(String certificate, String key) {
-        /// Writes `NAME.pem` and `NAME-key.pem` into `folder`.
-        public PemFiles write(Path folder, String name) throws IOException {
+        /// Writes `NAME.pem` and `NAME-key.pem` into `directory`.
+        public PemFiles write(Path directory, String name) throws IOException {
             var files =
-                    new PemFiles(folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
+                    new PemFiles(
+                            directory.resolve(name + ".pem"), directory.resolve(name + "-key.pem"));
             Files.writeString(files.certificate, certificate);
             Files.writeString(files.key, key);
             return files;

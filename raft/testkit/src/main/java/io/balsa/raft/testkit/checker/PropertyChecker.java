@@ -181,8 +181,8 @@ public final class PropertyChecker {
         memberLog.knowCommitted(index);
     }
 
-    private void tell(Consumer<Property> news) {
-        keep(() -> properties.forEach(news));
+    private void tell(Consumer<Property> notification) {
+        keep(() -> properties.forEach(notification));
     }
 
     private void keep(Runnable step) {

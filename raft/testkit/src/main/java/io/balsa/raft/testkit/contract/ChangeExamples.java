@@ -44,8 +44,8 @@ final class ChangeExamples {
         var reached = new MembershipEntry(ENTRY, Membership.ofVoters(addresses()));
         messages.add(new ChangeResponse(10, new ChangeOutcome.Pending()));
         messages.add(new ChangeResponse(10, new ChangeOutcome.Done(reached)));
-        for (var refusal : refusals()) {
-            messages.add(new ChangeResponse(11, new ChangeOutcome.Rejected(refusal)));
+        for (var rejection : rejections()) {
+            messages.add(new ChangeResponse(11, new ChangeOutcome.Rejected(rejection)));
         }
         return messages;
     }
@@ -63,7 +63,7 @@ final class ChangeExamples {
                         new MembershipChange.RemoveVoters(members(), false)));
     }
 
-    private static List<ChangeRejection> refusals() {
+    private static List<ChangeRejection> rejections() {
         return List.of(
                 new ChangeRejection.NotLeader(null),
                 new ChangeRejection.NotLeader(THREE),

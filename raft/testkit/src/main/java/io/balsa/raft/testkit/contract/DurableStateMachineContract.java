@@ -43,18 +43,18 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
 
     /// An operation on a state machine on a disk.
     @FunctionalInterface
-    private interface Deed {
+    private interface DiskOperation {
         void run(SimulatedDisk disk) throws IOException;
     }
 
     /// The last applied entry, and the state.
-    private record Standing(EntryId applied, Object state) {}
+    private record Checkpoint(EntryId applied, Object state) {}
 
     @Test
     void hasTheEffectOfACommandWithItsIdWhereverThePowerFails() throws IOException {
         for (var seed = 1; seed <= SEEDS; seed++) {
             var commands = commands(seed);
-            var standings = standings(commands);
+            var checkpoints = checkpoints(commands);
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
                 var disk = new SimulatedDisk(new SplittableRandom(seed + 1_000L * operations));
@@ -64,9 +64,9 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
 
                 var machine = open(disk);
 
-                assertThat(standing(machine)).isIn(standings);
+                assertThat(checkpoint(machine)).isIn(checkpoints);
                 apply(machine, commands);
-                assertThat(standing(machine)).isEqualTo(standings.getLast());
+                assertThat(checkpoint(machine)).isEqualTo(checkpoints.getLast());
             }
         }
     }
@@ -78,7 +78,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
             apply(source, commands(seed));
             var snapshot = snapshot(source);
             var before = commands(seed + SEEDS).subList(0, COMMANDS / 2);
-            var possible = List.of(standings(before).getLast(), standing(source));
+            var possible = List.of(checkpoints(before).getLast(), checkpoint(source));
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
                 var disk = new SimulatedDisk(new SplittableRandom(seed + 1_000L * operations));
@@ -88,7 +88,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
                 isDone = isDone(disk, _ -> machine.restore(new ByteArrayInputStream(snapshot)));
                 disk.powerOn();
 
-                assertThat(standing(open(disk))).isIn(possible);
+                assertThat(checkpoint(open(disk))).isIn(possible);
             }
         }
     }
@@ -100,10 +100,10 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
         }
     }
 
-    /// Does `deed` finish before the power fails?
-    private static boolean isDone(SimulatedDisk disk, Deed deed) throws IOException {
+    /// Does `operation` finish before the power fails?
+    private static boolean isDone(SimulatedDisk disk, DiskOperation operation) throws IOException {
         try {
-            deed.run(disk);
+            operation.run(disk);
             disk.cancelPowerFailure();
             return true;
         } catch (IOException | UncheckedIOException failure) {
@@ -115,19 +115,19 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
     }
 
     /// The state before the first command and after each one.
-    private List<Standing> standings(List<ByteBuffer> commands) throws IOException {
+    private List<Checkpoint> checkpoints(List<ByteBuffer> commands) throws IOException {
         var machine = open(new SimulatedDisk(new SplittableRandom(0)));
-        var standings = new ArrayList<Standing>();
-        standings.add(standing(machine));
+        var checkpoints = new ArrayList<Checkpoint>();
+        checkpoints.add(checkpoint(machine));
         for (var count = 1; count <= commands.size(); count++) {
             apply(machine, commands.subList(0, count));
-            standings.add(standing(machine));
+            checkpoints.add(checkpoint(machine));
         }
-        return standings;
+        return checkpoints;
     }
 
-    private Standing standing(M machine) {
-        return new Standing(machine.applied(), state(machine));
+    private Checkpoint checkpoint(M machine) {
+        return new Checkpoint(machine.applied(), state(machine));
     }
 
     private List<ByteBuffer> commands(long seed) {

@@ -39,11 +39,11 @@ public abstract class LogDirectoryCrashContract {
     private static final int PAYLOAD_BYTES = 3_000;
     private static final int SECTOR_BYTES = 512;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// Opens the store under test, or creates it in a new folder. Each write must be complete or
     /// missing after a crash.
-    protected abstract LogStore open(Path folder) throws IOException;
+    protected abstract LogStore open(Path directory) throws IOException;
 
     private LogStore checked(Path place) throws IOException {
         return new CheckedLogStore(open(place));
@@ -58,7 +58,7 @@ public abstract class LogDirectoryCrashContract {
     void comesBackFromAPowerFailureDuringAnyWrite() throws IOException {
         var failures = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
-            var place = folder.resolve("log-" + seed);
+            var place = directory.resolve("log-" + seed);
             var life = life(seed);
             for (var i = 0; i < CHANGES; i += CHANGES / 2) {
                 try (var store = checked(place)) {
@@ -89,7 +89,7 @@ public abstract class LogDirectoryCrashContract {
 
     private void assertComesBack(Map<String, byte[]> files, List<ExpectedLog> possible)
             throws IOException {
-        var place = Files.createTempDirectory(folder, "failure");
+        var place = Files.createTempDirectory(directory, "failure");
         write(place, files);
         try (var store = checked(place)) {
             possible.getFirst().assertIsIn(store, possible);
@@ -140,7 +140,7 @@ public abstract class LogDirectoryCrashContract {
 
     @Test
     void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
-        var place = folder.resolve("log");
+        var place = directory.resolve("log");
         var life = life(1);
         for (var i = 0; i < CHANGES; i += CHANGES / 2) {
             try (var store = checked(place)) {
@@ -150,25 +150,25 @@ public abstract class LogDirectoryCrashContract {
             }
         }
         var files = read(place);
-        var told = 0;
+        var reported = 0;
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
-            told += isTold(flipped(files, new SplittableRandom(flip)), life) ? 1 : 0;
+            reported += isTold(flipped(files, new SplittableRandom(flip)), life) ? 1 : 0;
         }
-        assertThat(told).isPositive();
+        assertThat(reported).isPositive();
     }
 
     private static Map<String, byte[]> flipped(Map<String, byte[]> files, SplittableRandom random) {
-        var damaged = new TreeMap<>(files);
+        var corrupted = new TreeMap<>(files);
         var all = files.entrySet().stream().filter(file -> file.getValue().length > 0).toList();
         var file = all.get(random.nextInt(all.size()));
         var content = file.getValue().clone();
         content[random.nextInt(content.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        damaged.put(file.getKey(), content);
-        return damaged;
+        corrupted.put(file.getKey(), content);
+        return corrupted;
     }
 
     private boolean isTold(Map<String, byte[]> files, LogWorkload life) throws IOException {
-        var place = Files.createTempDirectory(folder, "flip");
+        var place = Files.createTempDirectory(directory, "flip");
         write(place, files);
         try (var store = checked(place)) {
             life.expected().assertIsIn(store, life.possible());

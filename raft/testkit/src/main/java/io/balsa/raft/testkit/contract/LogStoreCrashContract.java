@@ -96,7 +96,7 @@ public abstract class LogStoreCrashContract {
 
     @Test
     void losesNothingOnAFullDiskAndGoesOnWhenThereIsRoom() throws IOException {
-        var refusals = 0;
+        var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
             var life = life(seed, LARGE_PAYLOAD_BYTES);
@@ -105,7 +105,7 @@ public abstract class LogStoreCrashContract {
                     var write = life.nextWrite();
                     disk.limitCapacity(disk.usedBytes());
                     if (isRefused(write, life, store)) {
-                        refusals++;
+                        rejections++;
                         waitForRoom(write, life, store, disk);
                     }
                 }
@@ -113,7 +113,7 @@ public abstract class LogStoreCrashContract {
             disk.limitCapacity(Long.MAX_VALUE);
             comeBack(life, disk);
         }
-        assertDiskWasFull(refusals);
+        assertDiskWasFull(rejections);
     }
 
     private static boolean isRefused(LogWrite write, LogWorkload life, LogStore store)
@@ -148,15 +148,15 @@ public abstract class LogStoreCrashContract {
         }
     }
 
-    private static void assertDiskWasFull(int refusals) {
-        assertThat(refusals)
+    private static void assertDiskWasFull(int rejections) {
+        assertThat(rejections)
                 .as("writes that a full disk had no room for: does the store open large files?")
                 .isPositive();
     }
 
     @Test
     void comesBackFromAFullDiskWithAllThatWasWritten() throws IOException {
-        var refusals = 0;
+        var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
             var life = life(seed, LARGE_PAYLOAD_BYTES);
@@ -167,19 +167,19 @@ public abstract class LogStoreCrashContract {
                     disk.limitCapacity(disk.usedBytes());
                     var write = life.nextWrite();
                     if (isRefused(write, life, store)) {
-                        refusals++;
+                        rejections++;
                         life.purgeBefore(store, write);
                     }
                 }
             }
         }
-        assertDiskWasFull(refusals);
+        assertDiskWasFull(rejections);
     }
 
     /// The disk fails once and works again. The store must not trust it any more.
     @Test
     void takesNoMoreWritesOnceTheDiskFailed() throws IOException {
-        var refusals = 0;
+        var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var hasFailed = true;
             for (var changes = 0; hasFailed; changes++) {
@@ -187,12 +187,12 @@ public abstract class LogStoreCrashContract {
                 var random = new SplittableRandom(seed + 1_000L * changes);
                 var disk = new FailingDisk(whole, random, changes);
                 var life = life(seed, PAYLOAD_BYTES);
-                refusals += isRefusedOnceTheDiskFailed(life, disk) ? 1 : 0;
+                rejections += isRefusedOnceTheDiskFailed(life, disk) ? 1 : 0;
                 hasFailed = disk.hasFailed();
                 comeBack(life, whole);
             }
         }
-        assertThat(refusals).isPositive();
+        assertThat(rejections).isPositive();
     }
 
     private boolean isRefusedOnceTheDiskFailed(LogWorkload life, FailingDisk disk)
@@ -200,7 +200,7 @@ public abstract class LogStoreCrashContract {
         LogStore store;
         try {
             store = open(disk);
-        } catch (IOException told) {
+        } catch (IOException reported) {
             assertThat(disk.hasFailed()).isTrue();
             return false;
         }
@@ -218,7 +218,7 @@ public abstract class LogStoreCrashContract {
         try {
             live(life, new CheckedLogStore(store));
             return true;
-        } catch (IOException told) {
+        } catch (IOException reported) {
             return false;
         }
     }
@@ -263,8 +263,8 @@ public abstract class LogStoreCrashContract {
         try (var store = checked(disk)) {
             life.expected().assertIsIn(store, life.possible());
             return true;
-        } catch (IOException told) {
-            assertThat(told).isNotInstanceOf(PowerFailure.class);
+        } catch (IOException reported) {
+            assertThat(reported).isNotInstanceOf(PowerFailure.class);
             return false;
         }
     }

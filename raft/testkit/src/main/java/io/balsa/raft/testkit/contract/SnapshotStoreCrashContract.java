@@ -96,15 +96,15 @@ public abstract class SnapshotStoreCrashContract {
         try (var store = checked(disk)) {
             life.write(store, 1);
             var used = disk.usedBytes();
-            var room = 0;
+            var capacity = 0;
             disk.limitCapacity(used);
             while (isRefused(() -> life.write(store, 2))) {
                 assertThat(disk.usedBytes()).isLessThanOrEqualTo(used);
                 assertThat(newest(store)).isEqualTo(1);
-                room += ROOM_BYTES;
-                disk.limitCapacity(used + room);
+                capacity += ROOM_BYTES;
+                disk.limitCapacity(used + capacity);
             }
-            assertThat(room).as("what a snapshot needs of the disk").isPositive();
+            assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
             assertThat(newest(store)).isEqualTo(2);
         }
     }
@@ -116,14 +116,14 @@ public abstract class SnapshotStoreCrashContract {
         try (var store = checked(disk)) {
             life.write(store, 1);
             var used = disk.usedBytes();
-            var room = 0;
+            var capacity = 0;
             disk.limitCapacity(used);
             while (isRefused(() -> life.receive(store, 2, CONTENT_BYTES))) {
                 assertThat(newest(store)).isEqualTo(1);
-                room += ROOM_BYTES;
-                disk.limitCapacity(used + room);
+                capacity += ROOM_BYTES;
+                disk.limitCapacity(used + capacity);
             }
-            assertThat(room).as("what a snapshot needs of the disk").isPositive();
+            assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
             assertThat(newest(store)).isEqualTo(2);
         }
     }
@@ -139,7 +139,7 @@ public abstract class SnapshotStoreCrashContract {
                 var life = new SnapshotWorkload();
                 try (var store = checked(disk)) {
                     liveOnWhateverFails(life, store);
-                } catch (IOException told) {
+                } catch (IOException reported) {
                     assertThat(disk.hasFailed()).isTrue(); // Where it is opened or closed.
                 }
                 hasFailed = disk.hasFailed();
@@ -152,7 +152,7 @@ public abstract class SnapshotStoreCrashContract {
             throws IOException {
         try {
             life.live(store);
-        } catch (IOException told) {
+        } catch (IOException reported) {
             life.assertIsPossible(store);
             life.live(store);
         }
@@ -171,8 +171,8 @@ public abstract class SnapshotStoreCrashContract {
             try (var store = checked(disk)) {
                 assertThat(newest(store)).isEqualTo(1);
                 good++;
-            } catch (IOException told) {
-                assertThat(told).isNotInstanceOf(PowerFailure.class);
+            } catch (IOException reported) {
+                assertThat(reported).isNotInstanceOf(PowerFailure.class);
             }
         }
         assertThat(good).isBetween(20, 280);
@@ -181,7 +181,7 @@ public abstract class SnapshotStoreCrashContract {
 
     @Test
     void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
-        var damaged = 0;
+        var corrupted = 0;
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = disk(flip);
             try (var store = checked(disk)) {
@@ -191,10 +191,10 @@ public abstract class SnapshotStoreCrashContract {
             try (var store = checked(disk)) {
                 assertThat(newest(store)).isEqualTo(2);
             } catch (CorruptSnapshotException expected) {
-                damaged++;
+                corrupted++;
             }
         }
-        assertThat(damaged).isPositive();
+        assertThat(corrupted).isPositive();
     }
 
     @Test

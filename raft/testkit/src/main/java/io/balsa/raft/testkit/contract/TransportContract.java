@@ -149,11 +149,11 @@ public abstract class TransportContract extends TransportLinksContract {
     @Test
     void listensToNobodyOfAnotherCluster() {
         var one = new Mailbox();
-        var stranger = new Mailbox();
+        var outsider = new Mailbox();
         network().open(ONE).join(FIRST, one);
-        var link = network().openInOtherCluster(TWO).join(FIRST, stranger);
+        var link = network().openInOtherCluster(TWO).join(FIRST, outsider);
 
-        sendUntil("refused", link, ONE, () -> stranger.unreachable().contains(ONE));
+        sendUntil("refused", link, ONE, () -> outsider.unreachable().contains(ONE));
 
         assertThat(one.mail()).isEmpty();
     }

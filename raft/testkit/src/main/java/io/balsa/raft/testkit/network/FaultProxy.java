@@ -97,9 +97,9 @@ public final class FaultProxy implements AutoCloseable {
             target.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
             caller.setTcpNoDelay(true);
             target.setTcpNoDelay(true);
-            var way = new Way(caller.getInputStream(), target.getOutputStream());
-            Thread.startVirtualThread(() -> back(target, caller, way));
-            way.carry();
+            var route = new Route(caller.getInputStream(), target.getOutputStream());
+            Thread.startVirtualThread(() -> back(target, caller, route));
+            route.carry();
         } catch (IOException | InterruptedException _) {
             // The connection was closed by the proxy or by one of its ends.
         } finally {
@@ -107,7 +107,7 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    private void back(Socket target, Socket caller, Way forth) {
+    private void back(Socket target, Socket caller, Route forth) {
         try (target;
                 caller) {
             var chunk = new byte[CHUNK_BYTES];
@@ -126,12 +126,12 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /// One connection, from the caller to the target.
-    private final class Way {
+    private final class Route {
         private final InputStream in;
         private final OutputStream out;
         private final AtomicLong carried = new AtomicLong();
 
-        Way(InputStream in, OutputStream out) {
+        Route(InputStream in, OutputStream out) {
             this.in = in;
             this.out = out;
         }

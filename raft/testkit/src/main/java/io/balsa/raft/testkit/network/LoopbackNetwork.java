@@ -30,11 +30,11 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
                 throws IOException;
     }
 
-    private record Way(MemberId from, MemberId to) {}
+    private record Route(MemberId from, MemberId to) {}
 
     private final Opener<T> opener;
     private final ToIntFunction<T> port;
-    private final Map<Way, FaultProxy> ways = new HashMap<>();
+    private final Map<Route, FaultProxy> routes = new HashMap<>();
     private final List<T> opened = new ArrayList<>();
 
     /// A network without members.
@@ -45,7 +45,7 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
         this.port = port;
         for (int from = 1; from <= MEMBERS; from++) {
             for (int to = 1; to <= MEMBERS; to++) {
-                ways.put(new Way(MemberId.of(from), MemberId.of(to)), new FaultProxy());
+                routes.put(new Route(MemberId.of(from), MemberId.of(to)), new FaultProxy());
             }
         }
     }
@@ -53,8 +53,8 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
     @Override
     public T open(MemberId member) {
         var transport = open(member, false, addresses(member));
-        ways.forEach((way, proxy) -> {
-            if (way.to().equals(member)) {
+        routes.forEach((route, proxy) -> {
+            if (route.to().equals(member)) {
                 proxy.forwardTo(port.applyAsInt(transport));
             }
         });
@@ -83,9 +83,9 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
     /// The address of each member from the view of `from`, as `host:port`.
     public Map<MemberId, String> addresses(MemberId from) {
         var addresses = new HashMap<MemberId, String>();
-        for (var way : ways.keySet()) {
-            if (way.from().equals(from)) {
-                addresses.put(way.to(), address(from, way.to()));
+        for (var route : routes.keySet()) {
+            if (route.from().equals(from)) {
+                addresses.put(route.to(), address(from, route.to()));
             }
         }
         return addresses;
@@ -98,7 +98,7 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
 
     /// The proxy from one member to another.
     public FaultProxy proxy(MemberId from, MemberId to) {
-        return requireNonNull(ways.get(new Way(from, to)));
+        return requireNonNull(routes.get(new Route(from, to)));
     }
 
     @Override
@@ -114,7 +114,7 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
     @Override
     public void close() throws IOException {
         opened.forEach(Transport::close);
-        for (var proxy : ways.values()) {
+        for (var proxy : routes.values()) {
             proxy.close();
         }
     }

@@ -21,13 +21,13 @@ public final class MemoryNetwork implements TransportNetwork {
     private static final String ADDRESSES = "memory:";
 
     private final Map<Place, MemoryLink> links = new ConcurrentHashMap<>();
-    private final Set<Way> cuts = ConcurrentHashMap.newKeySet();
+    private final Set<Route> cuts = ConcurrentHashMap.newKeySet();
     private final long messageBytesMax;
 
     private record Place(GroupId group, MemberId member) {}
 
     /// One direction between two members.
-    private record Way(MemberId from, MemberId to) {}
+    private record Route(MemberId from, MemberId to) {}
 
     /// A network for messages of up to [#MESSAGE_BYTES_MAX].
     public MemoryNetwork() {
@@ -66,12 +66,12 @@ public final class MemoryNetwork implements TransportNetwork {
 
     @Override
     public void cut(MemberId from, MemberId to) {
-        cuts.add(new Way(from, to));
+        cuts.add(new Route(from, to));
     }
 
     @Override
     public void heal(MemberId from, MemberId to) {
-        cuts.remove(new Way(from, to));
+        cuts.remove(new Route(from, to));
     }
 
     void join(MemoryLink link) {
@@ -88,12 +88,12 @@ public final class MemoryNetwork implements TransportNetwork {
 
     /// Delivers a message, or returns false.
     ///
-    /// @param told the address that the sender uses for `to`
-    boolean deliver(MemoryLink from, MemberId to, String told, PeerMessage message) {
+    /// @param reported the address that the sender uses for `to`
+    boolean deliver(MemoryLink from, MemberId to, String reported, PeerMessage message) {
         var link = links.get(new Place(from.group(), to));
         if (link == null
-                || cuts.contains(new Way(from.member(), to))
-                || isElsewhere(to, told)
+                || cuts.contains(new Route(from.member(), to))
+                || isElsewhere(to, reported)
                 || message.bytes() > messageBytesMax) {
             return false;
         }
@@ -102,7 +102,7 @@ public final class MemoryNetwork implements TransportNetwork {
     }
 
     /// Another member is at this address, and does not accept messages for `member`.
-    private static boolean isElsewhere(MemberId member, String told) {
-        return told.startsWith(ADDRESSES) && !told.equals(address(member));
+    private static boolean isElsewhere(MemberId member, String reported) {
+        return reported.startsWith(ADDRESSES) && !reported.equals(address(member));
     }
 }

@@ -21,7 +21,7 @@ public final class PromisesAreDurable implements Property {
         switch (message) {
             case Message.Vote(var term, var granted, _, _, _) when granted ->
                     checkVote(from, to, term);
-            case Message.Acknowledgement answer -> checkLog(from, answer);
+            case Message.Acknowledgement response -> checkLog(from, response);
             case Message.Vote _,
                     Message.RequestPreVote _,
                     Message.PreVote _,
@@ -54,17 +54,17 @@ public final class PromisesAreDurable implements Property {
 
     /// The acknowledged entry came from a leader of that term, so an entry of a later term is a
     /// different one.
-    private void checkLog(MemberId member, Message.Acknowledgement answer) {
+    private void checkLog(MemberId member, Message.Acknowledgement response) {
         var onDisk = groupLogs.of(member).onDisk();
-        if (answer.matched() > onDisk.lastIndex()
-                || onDisk.termAt(answer.matched()) > answer.term()) {
+        if (response.matched() > onDisk.lastIndex()
+                || onDisk.termAt(response.matched()) > response.term()) {
             throw new Violation(
                     getClass(),
                     "%s says in term %d that its log matches up to %d, and has the entries up to %s"
                                     .formatted(
                                             member,
-                                            answer.term(),
-                                            answer.matched(),
+                                            response.term(),
+                                            response.matched(),
                                             onDisk.idAt(onDisk.lastIndex()))
                             + " on its disk");
         }

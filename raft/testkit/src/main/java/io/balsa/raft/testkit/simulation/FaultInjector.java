@@ -59,13 +59,13 @@ final class FaultInjector {
                 new Delay(0, meanNanos).draw(random),
                 () -> {
                     if (!isOver) {
-                        strike(fault);
+                        inject(fault);
                         arrangeNext(fault, meanNanos);
                     }
                 });
     }
 
-    private void strike(Fault fault) {
+    private void inject(Fault fault) {
         group.note(fault.name());
         switch (fault) {
             case CRASH -> crash(victim());

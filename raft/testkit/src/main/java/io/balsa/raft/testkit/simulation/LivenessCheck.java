@@ -119,18 +119,18 @@ final class LivenessCheck<R> {
         await("a group in which all voters count, and know it", this::allVotersProven);
         await("equal state before logs are damaged", () -> isAgreed() && isEqual());
         var voters = group.membership().voters();
-        var damaged =
+        var corrupted =
                 group.properMembers().stream()
                         .filter(member ->
                                 voters.contains(member.id()) && !member.id().equals(voters.last()))
                         .toList();
-        var known = damaged.stream().filter(SimulatedMember::loseLog).count();
-        if (known < damaged.size()) {
+        var known = corrupted.stream().filter(SimulatedMember::loseLog).count();
+        if (known < corrupted.size()) {
             group.coverage().count("logs damaged at their end");
             return false;
         }
         group.coverage().add("damaged logs replaced together", known);
-        damaged.forEach(SimulatedMember::start);
+        corrupted.forEach(SimulatedMember::start);
         await("equal state after logs were damaged", () -> allVotersProven() && isEqual());
         return true;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record MemberSetup<R>(Scenario scenario, SystemUnderTest<R> systemUnderTest) {
     RaftSetup<R> setup(
             MemberId id,
-            @Nullable Membership founders,
+            @Nullable Membership initialMembership,
             RaftSetup.Environment world,
             StateMachine<R> machine) {
         return new RaftSetup<>(
@@ -22,7 +22,7 @@ record MemberSetup<R>(Scenario scenario, SystemUnderTest<R> systemUnderTest) {
                         scenario.timing(),
                         scenario.limits(),
                         NodeLimits.DEFAULT,
-                        founders,
+                        initialMembership,
                         world,
                         machine)
                 .withOptions(scenario.options())

@@ -29,14 +29,14 @@ final class MembershipChangeGenerator {
 
     /// A change of `membership` for this task; null if there is nothing to do.
     ///
-    /// @param newcomers returns at most this many members that can join
+    /// @param newMembers returns at most this many members that can join
     @Nullable MembershipChange draw(
-            OperatorTask task, Membership membership, IntFunction<List<MemberId>> newcomers) {
+            OperatorTask task, Membership membership, IntFunction<List<MemberId>> newMembers) {
         var voters = List.copyOf(membership.voters());
         var learners = List.copyOf(membership.learners());
         return switch (task) {
-            case ADD_LEARNERS -> join(newcomers.apply(random.nextInt(1, 3)));
-            case ADD_VOTERS -> addVoters(voters, newcomers);
+            case ADD_LEARNERS -> join(newMembers.apply(random.nextInt(1, 3)));
+            case ADD_VOTERS -> addVoters(voters, newMembers);
             case PROMOTE ->
                     learners.isEmpty() ? null : new MembershipChange.Promote(some(learners, 2));
             case REMOVE_VOTERS ->
@@ -44,7 +44,7 @@ final class MembershipChangeGenerator {
                             ? null
                             : new MembershipChange.RemoveVoters(
                                     some(voters, 2), random.nextInt(4) == 0);
-            case REPLACE_VOTERS -> replaceVoters(membership, newcomers);
+            case REPLACE_VOTERS -> replaceVoters(membership, newMembers);
             case REMOVE_LEARNERS ->
                     learners.isEmpty()
                             ? null
@@ -60,18 +60,18 @@ final class MembershipChangeGenerator {
     }
 
     private @Nullable MembershipChange addVoters(
-            List<MemberId> voters, IntFunction<List<MemberId>> newcomers) {
+            List<MemberId> voters, IntFunction<List<MemberId>> newMembers) {
         if (voters.size() >= VOTERS_MAX) {
             return null;
         }
-        var added = newcomers.apply(random.nextInt(1, 3));
+        var added = newMembers.apply(random.nextInt(1, 3));
         return added.isEmpty() ? null : new MembershipChange.AddVoters(addresses(added));
     }
 
     /// Some of the old voters stay, or none.
     private @Nullable MembershipChange replaceVoters(
-            Membership membership, IntFunction<List<MemberId>> newcomers) {
-        var next = new ArrayList<>(newcomers.apply(random.nextInt(1, 5)));
+            Membership membership, IntFunction<List<MemberId>> newMembers) {
+        var next = new ArrayList<>(newMembers.apply(random.nextInt(1, 5)));
         for (var voter : membership.voters()) {
             if (random.nextInt(3) == 0) {
                 next.add(voter);

@@ -52,11 +52,11 @@ final class OperatorRequests<R> {
         group.note(description.hashCode(), description);
         member.reach((process, life) -> {
             var membership = life.node().membership();
-            var answer =
+            var response =
                     expected == null
                             ? membership.change(change)
                             : membership.change(change, expected);
-            observe(answer, "changes", process::isAlive, onDone);
+            observe(response, "changes", process::isAlive, onDone);
         });
     }
 
@@ -65,11 +65,11 @@ final class OperatorRequests<R> {
     void sendTransfer(SimulatedMember<R> member, @Nullable MemberId to) {
         member.reach((process, life) -> {
             var membership = life.node().membership();
-            var answer =
+            var response =
                     to == null
                             ? membership.transferLeadership()
                             : membership.transferLeadership(to);
-            observe(answer, "transfers", process::isAlive, _ -> {});
+            observe(response, "transfers", process::isAlive, _ -> {});
         });
     }
 
@@ -84,9 +84,12 @@ final class OperatorRequests<R> {
     }
 
     private <T> void observe(
-            CompletableFuture<T> answer, String what, BooleanSupplier isAlive, Consumer<T> onDone) {
+            CompletableFuture<T> response,
+            String what,
+            BooleanSupplier isAlive,
+            Consumer<T> onDone) {
         var _ =
-                answer.whenComplete((done, failure) -> {
+                response.whenComplete((done, failure) -> {
                     if (!isAlive.getAsBoolean()) {
                         return;
                     }
@@ -102,8 +105,8 @@ final class OperatorRequests<R> {
     private String nameOf(Throwable failure) {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         var reason = cause == null ? failure : cause;
-        if (reason instanceof RaftException.ChangeRejected refused) {
-            return "refused: " + refused.reason().getClass().getSimpleName();
+        if (reason instanceof RaftException.ChangeRejected rejected) {
+            return "refused: " + rejected.reason().getClass().getSimpleName();
         }
         if (!(reason instanceof RaftException)) {
             group.watch().fail(new Violation("OnlyKnownFailures", "an operator is told " + reason));

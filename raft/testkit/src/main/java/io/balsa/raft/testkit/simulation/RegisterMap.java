@@ -82,9 +82,9 @@ public final class RegisterMap implements RegisterStateMachine<Result> {
 
     @Override
     public StateView view() {
-        var frozen = new TreeMap<>(contents);
+        var copy = new TreeMap<>(contents);
         var past = history;
-        return out -> write(new DataOutputStream(out), frozen, past);
+        return out -> write(new DataOutputStream(out), copy, past);
     }
 
     private static void write(DataOutputStream out, SortedMap<String, Content> contents, long past)

@@ -36,7 +36,7 @@ record Scenario(
         double clockDrift,
         int clients,
         int keys,
-        Delay thinking,
+        Delay thinkTime,
         long faultyNanos) {
 
     static final long MILLISECOND = 1_000_000;

@@ -21,16 +21,16 @@ public final class Seeds {
     }
 
     /// Runs a seed, and throws the violation that it finds. Then, or with `-Dsim.trace`, all events
-    /// are in a file in `folder`.
+    /// are in a file in `directory`.
     ///
     /// @return how often things happened, if there was no violation
-    public static <R> Coverage verify(long seed, SystemUnderTest<R> systemUnderTest, Path folder)
+    public static <R> Coverage verify(long seed, SystemUnderTest<R> systemUnderTest, Path directory)
             throws IOException {
         var report = Simulation.run(seed, systemUnderTest);
         var violation = report.violation();
-        var file = folder.resolve("sim-%d.txt".formatted(seed));
+        var file = directory.resolve("sim-%d.txt".formatted(seed));
         if (violation != null || Boolean.getBoolean("sim.trace")) {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             Files.writeString(file, Simulation.trace(seed, systemUnderTest).text());
         }
         if (violation != null) {

@@ -31,7 +31,7 @@ final class SimulatedClient<R> {
 
     private final int number;
     private final SimulatedGroup<R> group;
-    private final Desk desk;
+    private final Shared shared;
     private final Scenario scenario;
     private final RandomGenerator random;
     private final Map<String, @Nullable String> seen = new HashMap<>();
@@ -39,7 +39,7 @@ final class SimulatedClient<R> {
     private boolean isDone;
 
     /// Shared by all clients.
-    record Desk(
+    record Shared(
             SimulatedTime time,
             History<Action, Result> history,
             ReadsSeeAcknowledgedWrites reads,
@@ -51,23 +51,23 @@ final class SimulatedClient<R> {
         final Action action;
         final int entry;
         final Consumer<Boolean> then;
-        final long floor = desk.reads().floor();
+        final long floor = shared.reads().floor();
         boolean isOver;
 
         Request(String key, Action action, Consumer<Boolean> then) {
             this.key = key;
             this.action = action;
             this.then = then;
-            this.entry = desk.history().begin(number, key, action, desk.time().now());
+            this.entry = shared.history().begin(number, key, action, shared.time().now());
         }
 
         /// Ends the request, and records the result in the history.
-        void end(String how, boolean isAnswered, Runnable historian) {
+        void end(String how, boolean isAnswered, Runnable record_) {
             if (isOver) {
                 return;
             }
             isOver = true;
-            historian.run();
+            record_.run();
             group.coverage().count("requests: " + how);
             var fingerprint = Fingerprint.mix(entry, how.hashCode());
             group.trace().note(fingerprint, () -> "client " + number + " " + action + ": " + how);
@@ -78,20 +78,20 @@ final class SimulatedClient<R> {
     SimulatedClient(
             int number,
             SimulatedGroup<R> group,
-            Desk desk,
+            Shared shared,
             Scenario scenario,
             RandomGenerator random) {
         this.number = number;
         this.group = group;
-        this.desk = desk;
+        this.shared = shared;
         this.scenario = scenario;
         this.random = random;
     }
 
     void begin() {
-        desk.time()
+        shared.time()
                 .after(
-                        scenario.thinking().draw(random),
+                        scenario.thinkTime().draw(random),
                         () -> {
                             if (!isDone) {
                                 askSomething();
@@ -122,15 +122,15 @@ final class SimulatedClient<R> {
                 .note(
                         Fingerprint.mix(member.id().value(), request.entry),
                         () -> "client " + number + " asks " + member.id() + " " + action);
-        desk.time().after(timeoutNanos(), () -> request.end("given up", false, () -> {}));
-        desk.time()
+        shared.time().after(timeoutNanos(), () -> request.end("given up", false, () -> {}));
+        shared.time()
                 .after(
                         travel(),
                         () -> {
                             var arrived =
                                     member.reach((process, life) -> send(request, process, life));
                             if (!arrived) {
-                                refuse(request, "member down");
+                                reject(request, "member down");
                             }
                         });
     }
@@ -141,11 +141,11 @@ final class SimulatedClient<R> {
             var _ =
                     life.node()
                             .read(drawConsistency(), () -> registers.read(request.key))
-                            .whenComplete((answer, failure) -> {
+                            .whenComplete((response, failure) -> {
                                 if (failure == null) {
                                     checkRead(request, life.node());
                                 }
-                                onAnswer(request, process, answer, failure);
+                                onAnswer(request, process, response, failure);
                             });
         } else {
             var command = registers.command(request.key, request.action);
@@ -158,8 +158,8 @@ final class SimulatedClient<R> {
                                     return;
                                 }
                                 group.watch().onAcknowledged(applied.id());
-                                var answer = registers.toResult(request.action, applied.result());
-                                onAnswer(request, process, answer, null);
+                                var response = registers.toResult(request.action, applied.result());
+                                onAnswer(request, process, response, null);
                             });
         }
     }
@@ -187,7 +187,7 @@ final class SimulatedClient<R> {
 
     private void checkLocalRead(MemberId member, long applied) {
         try {
-            desk.localReads().checkRead(member, applied);
+            shared.localReads().checkRead(member, applied);
         } catch (Violation violation) {
             group.watch().fail(violation);
         }
@@ -196,7 +196,7 @@ final class SimulatedClient<R> {
     private void checkRead(Request request, RaftNode<R> node) {
         var state = node.state();
         try {
-            desk.reads().checkRead(state.member(), request.floor, state.appliedIndex());
+            shared.reads().checkRead(state.member(), request.floor, state.appliedIndex());
         } catch (Violation violation) {
             group.watch().fail(violation);
         }
@@ -205,40 +205,40 @@ final class SimulatedClient<R> {
     private void onAnswer(
             Request request,
             SimulatedRuntime process,
-            @Nullable Result answer,
+            @Nullable Result response,
             @Nullable Throwable failure) {
         if (!process.isAlive()) {
             return;
         }
-        if (answer != null) {
-            desk.time().after(travel(), () -> complete(request, answer));
+        if (response != null) {
+            shared.time().after(travel(), () -> complete(request, response));
             return;
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (!(reason instanceof RaftException refusal)) {
+        if (!(reason instanceof RaftException rejection)) {
             group.watch().fail(new Violation("OnlyKnownFailures", "a client is told " + reason));
-        } else if (refusal.mayHaveHappened()) {
-            desk.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
+        } else if (rejection.mayHaveHappened()) {
+            shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
         } else {
-            var why = refusal.getClass().getSimpleName();
-            desk.time().after(travel(), () -> refuse(request, why));
+            var why = rejection.getClass().getSimpleName();
+            shared.time().after(travel(), () -> reject(request, why));
         }
     }
 
-    private void complete(Request request, Result answer) {
+    private void complete(Request request, Result response) {
         request.end(
                 "answered",
                 true,
                 () -> {
-                    desk.history().end(request.entry, answer, desk.time().now());
-                    if (answer instanceof Result.Value(var value)) {
+                    shared.history().end(request.entry, response, shared.time().now());
+                    if (response instanceof Result.Value(var value)) {
                         seen.put(request.key, value);
                     }
                 });
     }
 
-    private void refuse(Request request, String why) {
-        request.end("refused: " + why, false, () -> desk.history().discard(request.entry));
+    private void reject(Request request, String why) {
+        request.end("refused: " + why, false, () -> shared.history().discard(request.entry));
     }
 
     /// Long enough for an election, or very short.

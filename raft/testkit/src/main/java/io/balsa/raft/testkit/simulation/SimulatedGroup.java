@@ -27,7 +27,7 @@ import java.util.TreeSet;
 final class SimulatedGroup<R> {
     private static final long CLOCK_OFFSET_MAX = 1_000 * Scenario.SECOND;
 
-    private final Stage stage;
+    private final Environment environment;
     private final MemberSetup<R> memberSetup;
     private final SplittableRandom random;
     private final SimulatedNetwork network;
@@ -36,23 +36,23 @@ final class SimulatedGroup<R> {
     private int lastNumber;
 
     /// The surroundings of a group.
-    record Stage(SimulatedTime time, Trace trace, Coverage coverage, PropertyChecker watch) {}
+    record Environment(SimulatedTime time, Trace trace, Coverage coverage, PropertyChecker watch) {}
 
     SimulatedGroup(
-            Stage stage,
+            Environment environment,
             Scenario scenario,
             SystemUnderTest<R> systemUnderTest,
             SimulatedService<R> service,
             SplittableRandom random) {
-        this.stage = stage;
+        this.environment = environment;
         this.memberSetup = new MemberSetup<>(scenario, systemUnderTest);
         this.service = service;
         this.random = random;
         this.network =
                 new SimulatedNetwork(
-                        stage.time(),
+                        environment.time(),
                         random.split(),
-                        stage.trace(),
+                        environment.trace(),
                         scenario.network(),
                         this::onSent);
         for (var count = 0; count < scenario.members(); count++) {
@@ -64,7 +64,7 @@ final class SimulatedGroup<R> {
     SimulatedMember<R> add() {
         var machine =
                 new SimulatedMachine(
-                        stage.time(),
+                        environment.time(),
                         random.split(),
                         drawClock(memberSetup.scenario(), random),
                         memberSetup.scenario().processingDelays());
@@ -75,7 +75,7 @@ final class SimulatedGroup<R> {
     }
 
     /// The first membership of the group. Members are numbered from 1.
-    Membership founders() {
+    Membership initialMembership() {
         var addresses = new TreeMap<MemberId, String>();
         for (var number = 1; number <= memberSetup.scenario().members(); number++) {
             addresses.put(MemberId.of(number), addressOf(MemberId.of(number)));
@@ -120,7 +120,7 @@ final class SimulatedGroup<R> {
 
     /// The members that were never in any membership, committed or not.
     List<SimulatedMember<R>> spareMembers() {
-        var used = new TreeSet<>(founders().members());
+        var used = new TreeSet<>(initialMembership().members());
         for (var member : members) {
             for (var known : watch().groupLogs().of(member.id()).memberships().entries()) {
                 used.addAll(known.membership().members());
@@ -164,11 +164,11 @@ final class SimulatedGroup<R> {
     }
 
     PropertyChecker watch() {
-        return stage.watch();
+        return environment.watch();
     }
 
     Coverage coverage() {
-        return stage.coverage();
+        return environment.coverage();
     }
 
     /// The running member that leads the latest term; null if there is none.
@@ -202,7 +202,7 @@ final class SimulatedGroup<R> {
     }
 
     Trace trace() {
-        return stage.trace();
+        return environment.trace();
     }
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {

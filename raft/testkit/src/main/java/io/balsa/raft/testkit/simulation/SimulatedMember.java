@@ -32,7 +32,7 @@ import java.util.function.BiConsumer;
 
 /// One member of a simulated group, through all its restarts.
 final class SimulatedMember<R> {
-    private static final MemberId FOUNDER = MemberId.of(1);
+    private static final MemberId BOOTSTRAPPER = MemberId.of(1);
 
     /// In the first frame of a log's first file, behind its header.
     private static final long FRAME_BIT = 8 * 530;
@@ -67,7 +67,7 @@ final class SimulatedMember<R> {
         this.machine = machine;
         this.memberSetup = memberSetup;
         this.random = random;
-        isFounder = id.equals(FOUNDER) || random.nextBoolean();
+        isFounder = id.equals(BOOTSTRAPPER) || random.nextBoolean();
     }
 
     MemberId id() {
@@ -156,9 +156,9 @@ final class SimulatedMember<R> {
     /// Null if the disk has no room to finish what a crash interrupted.
     private @Nullable RaftNode<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
-        var founders = isFounder ? group.founders() : null;
+        var initialMembership = isFounder ? group.initialMembership() : null;
         var watched = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
-        var setup = memberSetup.setup(id, founders, world, watched);
+        var setup = memberSetup.setup(id, initialMembership, world, watched);
         try {
             return RaftNode.start(setup);
         } catch (UncheckedIOException failure) {
@@ -279,7 +279,7 @@ final class SimulatedMember<R> {
 
     /// Ends the member, damages one of its files, and starts it with the repairs of a real start.
     /// Unless it replaces its log, it must still find everything that it had written.
-    void restartDamaged(FileDamage damage, SplittableRandom places) {
+    void restartDamaged(FileDamage corruption, SplittableRandom places) {
         if (life == null || hasBadReads) {
             return;
         }
@@ -287,11 +287,11 @@ final class SimulatedMember<R> {
         var disk = machine.disk();
         disk.powerOn();
         try {
-            var file = damage.inflict(disk, places);
+            var file = corruption.inflict(disk, places);
             if (file != null) {
                 note(
                         "has %s in a %s file"
-                                .formatted(damage, file.substring(file.indexOf('.') + 1)));
+                                .formatted(corruption, file.substring(file.indexOf('.') + 1)));
                 repair();
             }
         } catch (DiskFullException _) {

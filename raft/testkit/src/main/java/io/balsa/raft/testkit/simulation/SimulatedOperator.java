@@ -68,7 +68,7 @@ final class SimulatedOperator<R> {
     }
 
     private void attempt(OperatorTask task) {
-        var view = OperatorView.of(random.nextInt(5) > 0 ? group.leader() : null, anybody());
+        var view = OperatorView.of(random.nextInt(5) > 0 ? group.leader() : null, anyMember());
         if (view == null) {
             return;
         }
@@ -78,11 +78,11 @@ final class SimulatedOperator<R> {
             case ELECT -> elect();
             case HEARTBEAT -> {
                 group.note("operator: HEARTBEAT");
-                tell(anybody(), node -> node.trigger().heartbeat());
+                tell(anyMember(), node -> node.trigger().heartbeat());
             }
-            case SWITCH -> flip(anybody());
-            case SNAPSHOT -> snapshot(anybody());
-            case PURGE -> purge(anybody());
+            case SWITCH -> flip(anyMember());
+            case SNAPSHOT -> snapshot(anyMember());
+            case PURGE -> purge(anyMember());
             case INVALID_CHANGE -> mistake(view);
             default -> change(task, view);
         }
@@ -91,7 +91,7 @@ final class SimulatedOperator<R> {
     // ---- Members ----
 
     private void change(OperatorTask task, OperatorView<R> view) {
-        var change = changeGenerator.draw(task, view.membership(), this::newcomers);
+        var change = changeGenerator.draw(task, view.membership(), this::newMembers);
         if (change == null) {
             return;
         }
@@ -106,7 +106,7 @@ final class SimulatedOperator<R> {
 
     /// Up to `count` members that are new to the group. Some start at once, others only after they
     /// were added.
-    private List<MemberId> newcomers(int count) {
+    private List<MemberId> newMembers(int count) {
         var spare = new ArrayList<>(group.spareMembers());
         while (spare.size() < count && group.members().size() < MEMBERS_AT_A_TIME_MAX) {
             spare.add(group.add());
@@ -139,7 +139,7 @@ final class SimulatedOperator<R> {
                 if (past.size() > 1) {
                     var old = past.get(random.nextInt(past.size() - 1)).id();
                     operatorRequests.sendWrong(
-                            view.member(), changeGenerator.join(newcomers(1)), old);
+                            view.member(), changeGenerator.join(newMembers(1)), old);
                 }
             }
         }
@@ -152,7 +152,7 @@ final class SimulatedOperator<R> {
         if (isolated.isEmpty()) {
             if (random.nextInt(4) == 0) {
                 group.note("operator: READMIT");
-                operatorRequests.sendAllowance(view.member(), anybody().id());
+                operatorRequests.sendAllowance(view.member(), anyMember().id());
             }
             return;
         }
@@ -163,7 +163,7 @@ final class SimulatedOperator<R> {
         } else {
             var voters = new TreeSet<>(view.membership().voters());
             voters.remove(lost);
-            voters.addAll(newcomers(1));
+            voters.addAll(newMembers(1));
             operatorRequests.send(
                     view.member(), MembershipChangeGenerator.replacement(voters), null);
         }
@@ -206,7 +206,7 @@ final class SimulatedOperator<R> {
     private void elect() {
         group.note("operator: ELECT");
         var preVote = random.nextBoolean();
-        tell(anybody(), node -> node.trigger().elect(preVote));
+        tell(anyMember(), node -> node.trigger().elect(preVote));
     }
 
     private void flip(SimulatedMember<R> member) {
@@ -245,7 +245,7 @@ final class SimulatedOperator<R> {
         member.reach((_, life) -> what.accept(life.node()));
     }
 
-    private SimulatedMember<R> anybody() {
+    private SimulatedMember<R> anyMember() {
         return group.members().get(random.nextInt(group.members().size()));
     }
 

@@ -43,7 +43,7 @@ public final class Simulation<R> {
     private static final long CHECKER_STEPS_MAX = 200_000;
 
     /// About how often in a run a file is damaged, if the group can spare it then.
-    private static final long DAMAGES = 12;
+    private static final long CORRUPTIONS = 12;
 
     private final long seed;
     private final boolean corruptsFiles;
@@ -71,15 +71,17 @@ public final class Simulation<R> {
         var reads = new ReadsSeeAcknowledgedWrites();
         var localReads = new LocalReadsAreMonotonic(groupLogs);
         var watch = watch(groupLogs, reads, localReads);
-        var stage = new SimulatedGroup.Stage(time, trace, coverage, watch);
+        var environment = new SimulatedGroup.Environment(time, trace, coverage, watch);
         service = systemUnderTest.services().create(world(watch));
-        group = new SimulatedGroup<>(stage, scenario, systemUnderTest, service, random.split());
+        group =
+                new SimulatedGroup<>(
+                        environment, scenario, systemUnderTest, service, random.split());
         faultInjector = new FaultInjector(scenario, group, time, random.split());
         operator = new SimulatedOperator<>(scenario, group, time, random.split());
         this.random = random;
-        var desk = new SimulatedClient.Desk(time, history, reads, localReads);
+        var shared = new SimulatedClient.Shared(time, history, reads, localReads);
         for (var number = 1; number <= scenario.clients(); number++) {
-            clients.add(new SimulatedClient<>(number, group, desk, scenario, random.split()));
+            clients.add(new SimulatedClient<>(number, group, shared, scenario, random.split()));
         }
     }
 
@@ -162,11 +164,11 @@ public final class Simulation<R> {
         clients.forEach(SimulatedClient::begin);
         faultInjector.begin();
         operator.begin();
-        var damage = new SplittableRandom(Long.reverse(seed));
+        var corruption = new SplittableRandom(Long.reverse(seed));
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             if (corruptsFiles) {
-                perhapsDamageAFile(damage);
+                perhapsDamageAFile(corruption);
             }
             group.watch().stopAtViolation();
         }
@@ -186,13 +188,16 @@ public final class Simulation<R> {
         }
     }
 
-    /// @param dice its own, so that a seed draws the same scenario with and without damage
-    private void perhapsDamageAFile(SplittableRandom dice) {
-        if (dice.nextLong(scenario.faultyNanos()) < DAMAGES * scenario.timing().heartbeatNanos()) {
-            var member = group.members().get(dice.nextInt(group.members().size()));
+    /// @param corruptionRandom its own, so that a seed draws the same scenario with and without
+    ///   damage
+    private void perhapsDamageAFile(SplittableRandom corruptionRandom) {
+        if (corruptionRandom.nextLong(scenario.faultyNanos())
+                < CORRUPTIONS * scenario.timing().heartbeatNanos()) {
+            var member = group.members().get(corruptionRandom.nextInt(group.members().size()));
             var kinds = FileDamage.values();
             if (group.canSpareDiskOf(member)) {
-                member.restartDamaged(kinds[dice.nextInt(kinds.length)], dice);
+                member.restartDamaged(
+                        kinds[corruptionRandom.nextInt(kinds.length)], corruptionRandom);
             }
         }
     }

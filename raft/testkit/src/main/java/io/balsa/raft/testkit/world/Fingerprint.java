@@ -41,9 +41,9 @@ public final class Fingerprint {
 
     public static long of(PeerMessage message) {
         return switch (message) {
-            case PeerMessage.Protocol(Message.HeartbeatResponse answer, _) -> {
-                var held = mix(mix(answer.term(), answer.matched()), answer.stamp());
-                yield mix(mix(held, answer.unprovenId()), answer.disk().name().hashCode());
+            case PeerMessage.Protocol(Message.HeartbeatResponse response, _) -> {
+                var held = mix(mix(response.term(), response.matched()), response.stamp());
+                yield mix(mix(held, response.unprovenId()), response.disk().name().hashCode());
             }
             case PeerMessage.Protocol(var inner, var entries) -> {
                 var all = of((Record) inner);

@@ -4,7 +4,7 @@ package io.balsa.raft.testkit.world;
 /// message.
 ///
 /// @param loss the probability that a message is lost
-/// @param repetition the probability that it arrives twice
+/// @param duplication the probability that it arrives twice
 /// @param straggling the probability that it is delayed by `straggler`
 /// @param inOrder do messages between two members arrive in order, except for delayed and repeated
 ///   ones?
@@ -13,7 +13,7 @@ public record NetworkConditions(
         Delay delay,
         Delay straggler,
         double loss,
-        double repetition,
+        double duplication,
         double straggling,
         double notice,
         boolean inOrder) {

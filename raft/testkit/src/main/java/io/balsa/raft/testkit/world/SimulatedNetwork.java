@@ -24,8 +24,8 @@ public final class SimulatedNetwork {
     private final Trace trace;
     private final Traffic traffic;
     private final Map<Place, SimulatedLink> links = new HashMap<>();
-    private final Set<Way> cuts = new HashSet<>();
-    private final Map<Way, Long> latestArrival = new HashMap<>();
+    private final Set<Route> cuts = new HashSet<>();
+    private final Map<Route, Long> latestArrival = new HashMap<>();
     private NetworkConditions conditions;
 
     /// Is told of every message when it is sent.
@@ -37,7 +37,7 @@ public final class SimulatedNetwork {
     private record Place(GroupId group, MemberId member) {}
 
     /// One direction between two members.
-    private record Way(MemberId from, MemberId to) {}
+    private record Route(MemberId from, MemberId to) {}
 
     public SimulatedNetwork(
             SimulatedTime time,
@@ -63,7 +63,7 @@ public final class SimulatedNetwork {
 
     /// Stops all messages in this direction.
     public void cut(MemberId from, MemberId to) {
-        cuts.add(new Way(from, to));
+        cuts.add(new Route(from, to));
     }
 
     /// Ends all cuts.
@@ -95,36 +95,36 @@ public final class SimulatedNetwork {
         trace.note(
                 Fingerprint.mix(fingerprint, to.value()),
                 () -> from.member() + " -> " + to + " " + message);
-        var way = new Way(from.member(), to);
-        if (cuts.contains(way)
+        var route = new Route(from.member(), to);
+        if (cuts.contains(route)
                 || message.bytes() > MESSAGE_BYTES_MAX
                 || random.nextDouble() < conditions.loss()) {
             drop(from, to);
             return;
         }
-        carry(way, from, message);
-        if (random.nextDouble() < conditions.repetition()) {
-            carry(way, from, message);
+        carry(route, from, message);
+        if (random.nextDouble() < conditions.duplication()) {
+            carry(route, from, message);
         }
     }
 
-    private void carry(Way way, SimulatedLink from, PeerMessage message) {
+    private void carry(Route route, SimulatedLink from, PeerMessage message) {
         var straggles = random.nextDouble() < conditions.straggling();
         var delay = straggles ? conditions.straggler() : conditions.delay();
         var arrival = time.now() + delay.draw(random);
         if (conditions.inOrder() && !straggles) {
-            arrival = Math.max(arrival, latestArrival.getOrDefault(way, 0L));
-            latestArrival.put(way, arrival);
+            arrival = Math.max(arrival, latestArrival.getOrDefault(route, 0L));
+            latestArrival.put(route, arrival);
         }
-        time.at(arrival, () -> arrive(way, from, message));
+        time.at(arrival, () -> arrive(route, from, message));
     }
 
-    private void arrive(Way way, SimulatedLink from, PeerMessage message) {
-        var link = links.get(new Place(from.group(), way.to));
-        if (link == null || !link.isUp() || cuts.contains(way)) {
-            drop(from, way.to);
+    private void arrive(Route route, SimulatedLink from, PeerMessage message) {
+        var link = links.get(new Place(from.group(), route.to));
+        if (link == null || !link.isUp() || cuts.contains(route)) {
+            drop(from, route.to);
         } else {
-            link.receive(way.from, message);
+            link.receive(route.from, message);
         }
     }
 

@@ -6,9 +6,9 @@ import java.util.PriorityQueue;
 /// one action to the next. Actions at the same time happen in the order in which they were
 /// scheduled.
 public final class SimulatedTime {
-    private final PriorityQueue<Due> agenda = new PriorityQueue<>();
+    private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private long now;
-    private long arranged;
+    private long scheduled;
 
     private record Due(long nanos, long order, Runnable action) implements Comparable<Due> {
         @Override
@@ -24,13 +24,13 @@ public final class SimulatedTime {
     }
 
     /// The number of scheduled actions so far, which measures the work of a run.
-    public long arranged() {
-        return arranged;
+    public long scheduled() {
+        return scheduled;
     }
 
     /// Schedules `action` at `nanos`, or now if that has passed.
     public void at(long nanos, Runnable action) {
-        agenda.add(new Due(Math.max(nanos, now), arranged++, action));
+        queue.add(new Due(Math.max(nanos, now), scheduled++, action));
     }
 
     /// Schedules `action` after `nanos`.
@@ -40,8 +40,8 @@ public final class SimulatedTime {
 
     /// Runs all actions that are due up to `nanos`, and sets the clock to that time.
     public void runUntil(long nanos) {
-        for (var due = agenda.peek(); due != null && due.nanos <= nanos; due = agenda.peek()) {
-            agenda.poll();
+        for (var due = queue.peek(); due != null && due.nanos <= nanos; due = queue.peek()) {
+            queue.poll();
             now = due.nanos;
             due.action.run();
         }

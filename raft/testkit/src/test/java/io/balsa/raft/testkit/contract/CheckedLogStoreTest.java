@@ -12,11 +12,11 @@ import java.nio.file.Path;
 
 /// Checks that the run-time check reports nothing when the contract is kept.
 class CheckedLogStoreTest extends LogStoreContract {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Override
     protected LogStore open() throws IOException {
-        return new CheckedLogStore(SegmentedLog.open(FileDisk.open(folder), 16_384));
+        return new CheckedLogStore(SegmentedLog.open(FileDisk.open(directory), 16_384));
     }
 
     @Override

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 
 /// Checks that the run-time check reports nothing when the contract is kept.
 class CheckedSnapshotsTest extends SnapshotStoreContract {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Override
     protected SnapshotStore open() throws IOException {
-        return new CheckedSnapshotStore(DiskSnapshots.open(FileDisk.open(folder)));
+        return new CheckedSnapshotStore(DiskSnapshots.open(FileDisk.open(directory)));
     }
 
     @Override

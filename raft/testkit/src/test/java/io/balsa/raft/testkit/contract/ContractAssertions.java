@@ -10,7 +10,9 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 final class ContractAssertions {
     private ContractAssertions() {}
 
-    static void assertBreaks(String rule, ThrowingCallable deed) {
-        assertThatThrownBy(deed).isInstanceOf(ContractViolation.class).hasMessageContaining(rule);
+    static void assertBreaks(String rule, ThrowingCallable operation) {
+        assertThatThrownBy(operation)
+                .isInstanceOf(ContractViolation.class)
+                .hasMessageContaining(rule);
     }
 }

@@ -60,8 +60,8 @@ class DiskSnapshotsTest {
         try (var store = DiskSnapshots.open(disk)) {
             life.write(store, 1);
             var used = disk.usedBytes();
-            for (var room = 0; room <= CONTENT_BYTES + 4_200; room += 700) {
-                disk.limitCapacity(used + room);
+            for (var capacity = 0; capacity <= CONTENT_BYTES + 4_200; capacity += 700) {
+                disk.limitCapacity(used + capacity);
                 assertIsFull(() -> life.write(store, 2));
                 assertIsFull(() -> life.receive(store, 2, CONTENT_BYTES));
                 assertThat(disk.usedBytes()).isEqualTo(used);
@@ -132,8 +132,8 @@ class DiskSnapshotsTest {
         try (var store = DiskSnapshots.open(disk);
                 var file = requireNonNull(store.open())) {
             return file.stream().readAllBytes();
-        } catch (CorruptSnapshotException told) {
-            assertThat(told)
+        } catch (CorruptSnapshotException reported) {
+            assertThat(reported)
                     .hasMessageMatching(".*[.](snapshot|delta)[: ].*")
                     .hasMessageContaining("Keep a copy");
             return null;

@@ -75,13 +75,13 @@ class DurableWordCounter extends WordCounter {
     @Override
     public StateView view() {
         var last = applied;
-        var frozen = viewOf(new TreeMap<>(counts));
+        var copy = viewOf(new TreeMap<>(counts));
         return out -> {
             var data = new DataOutputStream(out);
             data.writeLong(last.term());
             data.writeLong(last.index());
             data.flush();
-            frozen.writeTo(out);
+            copy.writeTo(out);
         };
     }
 

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 
 /// Uses real files.
 class FileSnapshotsTest extends SnapshotStoreContract {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Override
     protected SnapshotStore open() throws IOException {
-        return DiskSnapshots.open(FileDisk.open(folder));
+        return DiskSnapshots.open(FileDisk.open(directory));
     }
 
     @Override

@@ -70,9 +70,9 @@ class MutatedFilesTest {
     @Test
     void areRefusedOrHoldWhatWasWritten() throws IOException {
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-        var refused = 0;
+        var rejected = 0;
         var read = 0;
-        while (System.nanoTime() < end || refused < 100) {
+        while (System.nanoTime() < end || rejected < 100) {
             var disk = written();
             var mutated = mutate(disk);
             try (var stores =
@@ -84,8 +84,8 @@ class MutatedFilesTest {
                         .isEqualTo(ENTRIES.subList(0, (int) last));
                 assertThat(SnapshotWorkload.newest(stores.snapshots())).isEqualTo(SNAPSHOT);
                 read++;
-            } catch (CorruptLogException | CorruptSnapshotException told) {
-                refused++;
+            } catch (CorruptLogException | CorruptSnapshotException reported) {
+                rejected++;
             }
         }
         assertThat(read).isPositive();

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 class SegmentedLogTest extends LogStoreContract {
     private static final int SEGMENT_BYTES = 16_384;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Override
     protected LogStore open() throws IOException {
-        return SegmentedLog.open(FileDisk.open(folder), SEGMENT_BYTES);
+        return SegmentedLog.open(FileDisk.open(directory), SEGMENT_BYTES);
     }
 
     @Override
