@@ -45,7 +45,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
     private final List<Member<KvResult>> members = new ArrayList<>();
     private final List<Holder> holders = new ArrayList<>();
     private long lastId;
-    private boolean isOver;
+    private boolean isEnded;
 
     SimulatedLeases(World world) {
         this.world = world;
@@ -113,7 +113,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
 
     @Override
     public void end() {
-        isOver = true;
+        isEnded = true;
     }
 
     @Override
@@ -146,7 +146,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
         private long confirmed;
 
         void begin() {
-            if (isOver) {
+            if (isEnded) {
                 return;
             }
             id = ++lastId;
@@ -174,7 +174,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
         }
 
         private void renew() {
-            if (!isOver) {
+            if (!isEnded) {
                 send(new RenewLeases(List.of(id)));
                 renewLater();
             }

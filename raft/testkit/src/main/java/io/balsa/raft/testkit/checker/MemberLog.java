@@ -22,7 +22,7 @@ public final class MemberLog {
     private final MembershipHistory memberships = new MembershipHistory();
     private Ballot ballotInMemory = Ballot.NONE;
     private Ballot ballotOnDisk = Ballot.NONE;
-    private @Nullable LogWrite underWay;
+    private @Nullable LogWrite inProgress;
     private long commitKnown;
     private EntryId base = EntryId.NONE;
     private EntryId purged = EntryId.NONE;
@@ -60,8 +60,8 @@ public final class MemberLog {
     }
 
     /// The write in progress, of which any part may be on disk.
-    public @Nullable LogWrite underWay() {
-        return underWay;
+    public @Nullable LogWrite inProgress() {
+        return inProgress;
     }
 
     /// The highest commit index that the member has reported since its last start.
@@ -96,7 +96,7 @@ public final class MemberLog {
         }
         ballotOnDisk = recovery.ballot();
         ballotInMemory = recovery.ballot();
-        underWay = null;
+        inProgress = null;
         commitKnown = 0;
     }
 
@@ -108,7 +108,7 @@ public final class MemberLog {
         memberships.begin(List.of());
         ballotInMemory = left;
         ballotOnDisk = left;
-        underWay = null;
+        inProgress = null;
         commitKnown = 0;
         base = EntryId.NONE;
         purged = EntryId.NONE;
@@ -153,7 +153,7 @@ public final class MemberLog {
     }
 
     void beginWrite(LogWrite write) {
-        underWay = write;
+        inProgress = write;
     }
 
     void purge(EntryId through) {
@@ -163,7 +163,7 @@ public final class MemberLog {
     }
 
     void endWrite(LogWrite write, GroupLogs groupLogs) {
-        underWay = null;
+        inProgress = null;
         if (write.ballot() != null) {
             ballotOnDisk = write.ballot();
         }

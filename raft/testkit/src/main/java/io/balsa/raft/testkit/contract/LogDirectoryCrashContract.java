@@ -62,15 +62,15 @@ public abstract class LogDirectoryCrashContract {
             var life = life(seed);
             for (var i = 0; i < CHANGES; i += CHANGES / 2) {
                 try (var store = checked(place)) {
-                    life.goOnWith(store);
-                    failures += liveWithFailures(life, store, place);
+                    life.resumeWith(store);
+                    failures += runWithFailures(life, store, place);
                 }
             }
         }
         assertThat(failures).as("power failures during a write").isGreaterThan(SEEDS * CHANGES);
     }
 
-    private int liveWithFailures(LogWorkload life, LogStore store, Path place) throws IOException {
+    private int runWithFailures(LogWorkload life, LogStore store, Path place) throws IOException {
         var random = new SplittableRandom(CHANGES);
         var failures = 0;
         for (var i = 0; i < CHANGES / 2; i++) {
@@ -80,14 +80,14 @@ public abstract class LogDirectoryCrashContract {
             var possible = List.of(expected, life.expected());
             var written = read(place);
             for (var j = 0; j < FAILURES && isAppendedOnly(files, written); j++) {
-                assertComesBack(interrupted(files, written, random), possible);
+                assertRecovers(interrupted(files, written, random), possible);
                 failures++;
             }
         }
         return failures;
     }
 
-    private void assertComesBack(Map<String, byte[]> files, List<ExpectedLog> possible)
+    private void assertRecovers(Map<String, byte[]> files, List<ExpectedLog> possible)
             throws IOException {
         var place = Files.createTempDirectory(directory, "failure");
         write(place, files);
@@ -152,7 +152,7 @@ public abstract class LogDirectoryCrashContract {
         var files = read(place);
         var reported = 0;
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
-            reported += isTold(flipped(files, new SplittableRandom(flip)), life) ? 1 : 0;
+            reported += isDetected(flipped(files, new SplittableRandom(flip)), life) ? 1 : 0;
         }
         assertThat(reported).isPositive();
     }
@@ -167,7 +167,7 @@ public abstract class LogDirectoryCrashContract {
         return corrupted;
     }
 
-    private boolean isTold(Map<String, byte[]> files, LogWorkload life) throws IOException {
+    private boolean isDetected(Map<String, byte[]> files, LogWorkload life) throws IOException {
         var place = Files.createTempDirectory(directory, "flip");
         write(place, files);
         try (var store = checked(place)) {

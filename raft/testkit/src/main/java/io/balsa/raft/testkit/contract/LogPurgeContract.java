@@ -44,7 +44,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
                         result -> assertThat(result).isEmpty(),
                         result -> assertThat(result).isEqualTo(entries.subList(99, 200)));
         reopen();
-        assertBeginsBehindAtMost(new EntryId(1, 150));
+        assertBaseIsAtMost(new EntryId(1, 150));
         assertHolds(entries, 200);
     }
 
@@ -72,7 +72,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
         append(100, commands(7, 101, 1));
         store().purge(new EntryId(7, 101));
         reopen();
-        assertBeginsBehindAtMost(new EntryId(7, 101));
+        assertBaseIsAtMost(new EntryId(7, 101));
         assertThat(log().lastEntry()).isEqualTo(new EntryId(7, 101));
         var more = append(101, commands(8, 102, 3));
         assertThat(read(102, 104)).isEqualTo(more);
@@ -88,7 +88,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
         store().purge(new EntryId(1, 60));
         assertThat(read(61, 100)).isEqualTo(entries.subList(60, 100));
         reopen();
-        assertBeginsBehindAtMost(new EntryId(1, 60));
+        assertBaseIsAtMost(new EntryId(1, 60));
         assertHolds(entries, 100);
     }
 
@@ -114,7 +114,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
         append(100, commands(6, 101, 50));
         store().purge(new EntryId(3, 70));
         reopen();
-        assertBeginsBehindAtMost(new EntryId(3, 70));
+        assertBaseIsAtMost(new EntryId(3, 70));
         assertThat(log().termAt(71)).isEqualTo(3);
         assertThat(log().termStarts()).endsWith(new EntryId(6, 101));
         assertThat(recovery().sizes().lastIndex()).isEqualTo(150);
@@ -129,7 +129,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
         var recent = append(60, commands(2, 61, 5));
         assertThat(read(61, 100)).isEqualTo(recent);
         reopen();
-        assertBeginsBehindAtMost(new EntryId(1, 60));
+        assertBaseIsAtMost(new EntryId(1, 60));
         assertThat(log().lastEntry()).isEqualTo(new EntryId(2, 65));
         assertThat(read(61, 65)).isEqualTo(recent);
     }
@@ -148,7 +148,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
                 purged = (purged + kept) / 2 + 1;
                 store().purge(all.get(purged - 1).id());
                 reopen();
-                assertBeginsBehindAtMost(all.get(purged - 1).id());
+                assertBaseIsAtMost(all.get(purged - 1).id());
                 assertHolds(all, all.size());
             }
         }
@@ -231,7 +231,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
         }
     }
 
-    private void assertBeginsBehindAtMost(EntryId through) {
+    private void assertBaseIsAtMost(EntryId through) {
         var base = log().previous();
         assertThat(base.index()).isLessThanOrEqualTo(through.index());
         assertThat(base.term()).isLessThanOrEqualTo(through.term());

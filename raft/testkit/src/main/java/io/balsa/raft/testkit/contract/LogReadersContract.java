@@ -22,7 +22,7 @@ public abstract class LogReadersContract extends LogStoreFixture {
     void isReadWhileItIsWritten() throws Exception {
         var written = append(0, commands(1, 1, 100));
         var failures = new ArrayList<Throwable>();
-        var reader = Thread.ofVirtual().unstarted(() -> readAgainAndAgain(written, failures));
+        var reader = Thread.ofVirtual().unstarted(() -> readRepeatedly(written, failures));
         reader.start();
         for (var last = 100; last < 1_100; last += 10) {
             append(last, commands(last, last + 1L, 10));
@@ -32,7 +32,7 @@ public abstract class LogReadersContract extends LogStoreFixture {
         assertThat(failures).isEmpty();
     }
 
-    private void readAgainAndAgain(List<Entry> written, List<Throwable> failures) {
+    private void readRepeatedly(List<Entry> written, List<Throwable> failures) {
         try {
             for (var i = 0; i < 300; i++) {
                 assertThat(read(1, 100)).isEqualTo(written);

@@ -54,14 +54,14 @@ public abstract class LogStoreCrashContract {
                 var disk = new SimulatedDisk(new SplittableRandom(seed + 1_000L * operations));
                 var life = life(seed, PAYLOAD_BYTES);
                 disk.losePowerAfter(operations);
-                isDone = isLivedToItsEnd(life, disk);
+                isDone = runsToCompletion(life, disk);
                 disk.powerOn();
-                comeBack(life, disk);
+                recover(life, disk);
             }
         }
     }
 
-    private boolean isLivedToItsEnd(LogWorkload life, SimulatedDisk disk) throws IOException {
+    private boolean runsToCompletion(LogWorkload life, SimulatedDisk disk) throws IOException {
         try {
             live(life, disk);
             disk.cancelPowerFailure();
@@ -84,13 +84,13 @@ public abstract class LogStoreCrashContract {
     }
 
     /// Checks the recovered content, continues with it, and checks again.
-    private void comeBack(LogWorkload life, Disk disk) throws IOException {
+    private void recover(LogWorkload life, Disk disk) throws IOException {
         try (var store = checked(disk)) {
-            life.goOnWith(store);
+            life.resumeWith(store);
             life.write(store, life.afterwards());
         }
         try (var store = checked(disk)) {
-            life.goOnWith(store);
+            life.resumeWith(store);
         }
     }
 
@@ -104,19 +104,19 @@ public abstract class LogStoreCrashContract {
                 for (var i = 0; i < CHANGES; i++) {
                     var write = life.nextWrite();
                     disk.limitCapacity(disk.usedBytes());
-                    if (isRefused(write, life, store)) {
+                    if (isRejected(write, life, store)) {
                         rejections++;
-                        waitForRoom(write, life, store, disk);
+                        waitForSpace(write, life, store, disk);
                     }
                 }
             }
             disk.limitCapacity(Long.MAX_VALUE);
-            comeBack(life, disk);
+            recover(life, disk);
         }
         assertDiskWasFull(rejections);
     }
 
-    private static boolean isRefused(LogWrite write, LogWorkload life, LogStore store)
+    private static boolean isRejected(LogWrite write, LogWorkload life, LogStore store)
             throws IOException {
         try {
             life.write(store, write);
@@ -126,13 +126,13 @@ public abstract class LogStoreCrashContract {
         }
     }
 
-    private static void waitForRoom(
+    private static void waitForSpace(
             LogWrite write, LogWorkload life, LogStore store, SimulatedDisk disk)
             throws IOException {
         assertReadsWhatStays(write, life, store);
         life.purgeBefore(store, write);
         assertReadsWhatStays(write, life, store);
-        if (isRefused(write, life, store)) {
+        if (isRejected(write, life, store)) {
             disk.limitCapacity(Long.MAX_VALUE);
             life.write(store, write);
         }
@@ -162,11 +162,11 @@ public abstract class LogStoreCrashContract {
             var life = life(seed, LARGE_PAYLOAD_BYTES);
             for (var i = 0; i < CHANGES; i++) {
                 disk.limitCapacity(Long.MAX_VALUE);
-                comeBack(life, disk);
+                recover(life, disk);
                 try (var store = checked(disk)) {
                     disk.limitCapacity(disk.usedBytes());
                     var write = life.nextWrite();
-                    if (isRefused(write, life, store)) {
+                    if (isRejected(write, life, store)) {
                         rejections++;
                         life.purgeBefore(store, write);
                     }
@@ -187,15 +187,15 @@ public abstract class LogStoreCrashContract {
                 var random = new SplittableRandom(seed + 1_000L * changes);
                 var disk = new FailingDisk(whole, random, changes);
                 var life = life(seed, PAYLOAD_BYTES);
-                rejections += isRefusedOnceTheDiskFailed(life, disk) ? 1 : 0;
+                rejections += isRejectedAfterDiskFailure(life, disk) ? 1 : 0;
                 hasFailed = disk.hasFailed();
-                comeBack(life, whole);
+                recover(life, whole);
             }
         }
         assertThat(rejections).isPositive();
     }
 
-    private boolean isRefusedOnceTheDiskFailed(LogWorkload life, FailingDisk disk)
+    private boolean isRejectedAfterDiskFailure(LogWorkload life, FailingDisk disk)
             throws IOException {
         LogStore store;
         try {
@@ -205,7 +205,7 @@ public abstract class LogStoreCrashContract {
             return false;
         }
         try (store) {
-            if (isLivedToItsEnd(life, store)) {
+            if (runsToCompletion(life, store)) {
                 return false;
             }
             assertThat(disk.hasFailed()).isTrue();
@@ -214,7 +214,7 @@ public abstract class LogStoreCrashContract {
         }
     }
 
-    private static boolean isLivedToItsEnd(LogWorkload life, LogStore store) {
+    private static boolean runsToCompletion(LogWorkload life, LogStore store) {
         try {
             live(life, new CheckedLogStore(store));
             return true;
@@ -241,7 +241,7 @@ public abstract class LogStoreCrashContract {
         disk.setReadFaults(new ReadFaults(0.02, 0.02));
         var good = 0;
         for (var i = 0; i < 200; i++) {
-            good += isAsItWas(life, disk) ? 1 : 0;
+            good += isUnchanged(life, disk) ? 1 : 0;
         }
         assertThat(disk.faultyReads()).isPositive();
         assertThat(good).isPositive();
@@ -254,12 +254,12 @@ public abstract class LogStoreCrashContract {
             var life = life(3, PAYLOAD_BYTES);
             live(life, disk);
             disk.flipAnyBit();
-            isAsItWas(life, disk);
+            isUnchanged(life, disk);
         }
     }
 
     /// Is the content unchanged, or the damage reported?
-    private boolean isAsItWas(LogWorkload life, Disk disk) {
+    private boolean isUnchanged(LogWorkload life, Disk disk) {
         try (var store = checked(disk)) {
             life.expected().assertIsIn(store, life.possible());
             return true;

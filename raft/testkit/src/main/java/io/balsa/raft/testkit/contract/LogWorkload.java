@@ -116,7 +116,7 @@ final class LogWorkload {
     }
 
     /// Checks that the store has one of the possible contents, and continues with it.
-    void goOnWith(LogStore store) throws IOException {
+    void resumeWith(LogStore store) throws IOException {
         settle(expected.assertIsIn(store, possible));
     }
 }

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /// Waits for a condition, with a deadline.
 public final class Polling {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private Polling() {}
@@ -17,7 +17,7 @@ public final class Polling {
     public static void until(String what, BooleanSupplier condition) {
         var begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > PATIENCE_NANOS) {
+            if (System.nanoTime() - begin > TIMEOUT_NANOS) {
                 throw new AssertionError("waited in vain for: " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);

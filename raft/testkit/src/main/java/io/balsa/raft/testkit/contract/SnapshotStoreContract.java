@@ -167,7 +167,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     void isReadWhileItMovesOn() throws Exception {
         write(metadata(1, 1), noise(100_001));
         List<Throwable> failures = new ArrayList<>();
-        var reader = Thread.ofVirtual().unstarted(() -> readAgainAndAgain(failures));
+        var reader = Thread.ofVirtual().unstarted(() -> readRepeatedly(failures));
         reader.start();
         for (var index = 2; index <= 30; index++) {
             write(metadata(1, index), noise(100_000 + index));
@@ -176,7 +176,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
         assertThat(failures).isEmpty();
     }
 
-    private void readAgainAndAgain(List<Throwable> failures) {
+    private void readRepeatedly(List<Throwable> failures) {
         try {
             var last = 0L;
             while (last < 30) {

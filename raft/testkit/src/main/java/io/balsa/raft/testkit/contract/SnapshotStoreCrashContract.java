@@ -27,7 +27,7 @@ public abstract class SnapshotStoreCrashContract {
     private static final int SEEDS = 30;
     private static final int FAILING_SEEDS = 10;
     private static final int BITS_FLIPPED = 200;
-    private static final int ROOM_BYTES = 700;
+    private static final int CAPACITY_STEP_BYTES = 700;
 
     /// Opens the store under test, or creates it on an empty disk.
     protected abstract SnapshotStore open(Disk disk) throws IOException;
@@ -49,15 +49,15 @@ public abstract class SnapshotStoreCrashContract {
                 var disk = disk(seed);
                 var life = new SnapshotWorkload();
                 disk.losePowerAfter(operations);
-                isDone = isLivedToItsEnd(life, disk);
+                isDone = runsToCompletion(life, disk);
                 disk.powerOn();
-                found.add(comeBack(life, disk));
+                found.add(recover(life, disk));
             }
         }
         assertThat(found).containsExactlyInAnyOrder(0L, 1L, 2L, 3L);
     }
 
-    private boolean isLivedToItsEnd(SnapshotWorkload life, Disk disk) throws IOException {
+    private boolean runsToCompletion(SnapshotWorkload life, Disk disk) throws IOException {
         try (var store = checked(disk)) {
             life.live(store);
             return true;
@@ -67,7 +67,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     /// Checks that the recovered snapshot is a possible one, returns its index, and continues.
-    private long comeBack(SnapshotWorkload life, Disk disk) throws IOException {
+    private long recover(SnapshotWorkload life, Disk disk) throws IOException {
         try (var store = checked(disk)) {
             var found = life.assertIsPossible(store);
             life.receive(store, 3, CONTENT_BYTES);
@@ -80,7 +80,7 @@ public abstract class SnapshotStoreCrashContract {
         void run() throws IOException;
     }
 
-    private static boolean isRefused(Writing writing) throws IOException {
+    private static boolean isRejected(Writing writing) throws IOException {
         try {
             writing.run();
             return false;
@@ -98,10 +98,10 @@ public abstract class SnapshotStoreCrashContract {
             var used = disk.usedBytes();
             var capacity = 0;
             disk.limitCapacity(used);
-            while (isRefused(() -> life.write(store, 2))) {
+            while (isRejected(() -> life.write(store, 2))) {
                 assertThat(disk.usedBytes()).isLessThanOrEqualTo(used);
                 assertThat(newest(store)).isEqualTo(1);
-                capacity += ROOM_BYTES;
+                capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
             assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
@@ -118,9 +118,9 @@ public abstract class SnapshotStoreCrashContract {
             var used = disk.usedBytes();
             var capacity = 0;
             disk.limitCapacity(used);
-            while (isRefused(() -> life.receive(store, 2, CONTENT_BYTES))) {
+            while (isRejected(() -> life.receive(store, 2, CONTENT_BYTES))) {
                 assertThat(newest(store)).isEqualTo(1);
-                capacity += ROOM_BYTES;
+                capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
             assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
@@ -138,17 +138,17 @@ public abstract class SnapshotStoreCrashContract {
                 var disk = new FailingDisk(whole, random, changes);
                 var life = new SnapshotWorkload();
                 try (var store = checked(disk)) {
-                    liveOnWhateverFails(life, store);
+                    runDespiteFailures(life, store);
                 } catch (IOException reported) {
                     assertThat(disk.hasFailed()).isTrue(); // Where it is opened or closed.
                 }
                 hasFailed = disk.hasFailed();
-                comeBack(life, whole);
+                recover(life, whole);
             }
         }
     }
 
-    private static void liveOnWhateverFails(SnapshotWorkload life, SnapshotStore store)
+    private static void runDespiteFailures(SnapshotWorkload life, SnapshotStore store)
             throws IOException {
         try {
             life.live(store);

@@ -22,12 +22,12 @@ final class SnapshotWorkload {
     /// The snapshot that was certainly the newest before a change, and those that may be it now.
     private long finished;
 
-    private long underWay;
+    private long inProgress;
 
     void write(SnapshotStore store, long index) throws IOException {
         try (var draft = store.begin(metadata(index))) {
             draft.stream().write(content(index));
-            underWay = index;
+            inProgress = index;
             draft.finish();
             finished = index;
         }
@@ -42,7 +42,7 @@ final class SnapshotWorkload {
     private void extend(SnapshotStore store) throws IOException {
         try (var draft = store.extend(metadata(2))) {
             draft.stream().write(content(2), FIRST_BYTES, CONTENT_BYTES - FIRST_BYTES);
-            underWay = 2;
+            inProgress = 2;
             draft.finish();
             finished = 2;
         }
@@ -55,7 +55,7 @@ final class SnapshotWorkload {
             var from = (int) incoming.received();
             incoming.write(ByteBuffer.wrap(content, from, Math.max(end - from, 0)));
             if (end == content.length) {
-                underWay = index;
+                inProgress = index;
                 incoming.finish();
                 finished = index;
             }
@@ -73,7 +73,7 @@ final class SnapshotWorkload {
     /// Checks that the newest snapshot is a possible one, and returns its index.
     long assertIsPossible(SnapshotStore store) throws IOException {
         var newest = newest(store);
-        assertThat(newest).isIn(finished, underWay);
+        assertThat(newest).isIn(finished, inProgress);
         return newest;
     }
 

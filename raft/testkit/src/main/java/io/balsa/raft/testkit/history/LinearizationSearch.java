@@ -74,7 +74,7 @@ final class LinearizationSearch<S, I, O> {
             var level = levels.element();
             if (level.next == level.candidates.length) {
                 levels.pop();
-                takeBack();
+                backtrack();
             } else if (steps++ == stepsMax) {
                 return new Verdict.Undecided(key, stepsMax);
             } else {
@@ -131,7 +131,7 @@ final class LinearizationSearch<S, I, O> {
     }
 
     /// Undoes the last placed operation.
-    private void takeBack() {
+    private void backtrack() {
         var level = levels.peek();
         if (level != null) {
             var number = level.candidates[level.next - 1];

@@ -24,8 +24,8 @@ public final class FaultProxy implements AutoCloseable {
     private volatile int targetPort;
     private volatile boolean isCut;
     private volatile long stallBytes = Long.MAX_VALUE;
-    private volatile long damageBytes = Long.MAX_VALUE;
-    private volatile boolean losesAnswers;
+    private volatile long corruptAtBytes = Long.MAX_VALUE;
+    private volatile boolean dropsResponses;
 
     /// A proxy on a free port, without a target.
     public FaultProxy() {
@@ -67,12 +67,12 @@ public final class FaultProxy implements AutoCloseable {
 
     /// Flips one bit after this many bytes to the target; only once.
     public void corruptAfter(long bytes) {
-        damageBytes = bytes;
+        corruptAtBytes = bytes;
     }
 
     /// From now on, nothing that a target answers arrives.
     public void dropResponses() {
-        losesAnswers = true;
+        dropsResponses = true;
     }
 
     private void accept() {
@@ -114,7 +114,7 @@ public final class FaultProxy implements AutoCloseable {
             var in = target.getInputStream();
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 forth.stallIfDue();
-                if (!losesAnswers) {
+                if (!dropsResponses) {
                     caller.getOutputStream().write(chunk, 0, read);
                 }
             }
@@ -140,9 +140,9 @@ public final class FaultProxy implements AutoCloseable {
             var chunk = new byte[CHUNK_BYTES];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 stallIfDue();
-                if (carried.get() + read > damageBytes) {
-                    chunk[(int) Math.max(0, damageBytes - carried.get())] ^= 0x10;
-                    damageBytes = Long.MAX_VALUE;
+                if (carried.get() + read > corruptAtBytes) {
+                    chunk[(int) Math.max(0, corruptAtBytes - carried.get())] ^= 0x10;
+                    corruptAtBytes = Long.MAX_VALUE;
                 }
                 out.write(chunk, 0, read);
                 carried.addAndGet(read);

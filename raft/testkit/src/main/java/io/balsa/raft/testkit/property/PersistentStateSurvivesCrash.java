@@ -28,13 +28,13 @@ public final class PersistentStateSurvivesCrash implements Property {
         var memberLog = groupLogs.of(member);
         var found = groupLogs.logThrough(recovery.log().previous());
         found.append(recovery.log());
-        var underWay = memberLog.underWay();
+        var inProgress = memberLog.inProgress();
         var isGood =
-                underWay == null
+                inProgress == null
                         ? isSame(memberLog.onDisk(), found)
                                 && recovery.ballot().equals(memberLog.ballotOnDisk())
-                        : isPartly(memberLog, underWay, recovery, found);
-        if (!isGood || !beginsRightly(memberLog, recovery)) {
+                        : isPartly(memberLog, inProgress, recovery, found);
+        if (!isGood || !hasValidBase(memberLog, recovery)) {
             throw new Violation(
                     getClass(),
                     "%s had %s and the log up to %s on its disk, and finds %s"
@@ -46,9 +46,9 @@ public final class PersistentStateSurvivesCrash implements Property {
         }
     }
 
-    private static boolean beginsRightly(MemberLog memberLog, RecoveredLog recovery) {
+    private static boolean hasValidBase(MemberLog memberLog, RecoveredLog recovery) {
         var base = recovery.log().previous().index();
-        var write = memberLog.underWay();
+        var write = memberLog.inProgress();
         var reset = write == null ? null : write.reset();
         return (memberLog.base().index() <= base && base <= memberLog.purged().index())
                 || (reset != null && base == reset.index());

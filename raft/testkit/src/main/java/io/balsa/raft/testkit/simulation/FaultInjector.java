@@ -20,7 +20,7 @@ final class FaultInjector {
     private final SimulatedGroup<?> group;
     private final SimulatedTime time;
     private final RandomGenerator random;
-    private boolean isOver;
+    private boolean isEnded;
 
     FaultInjector(
             Scenario scenario,
@@ -34,33 +34,33 @@ final class FaultInjector {
     }
 
     void begin() {
-        scenario.faults().forEach(this::arrangeNext);
+        scenario.faults().forEach(this::scheduleNext);
     }
 
     /// Injects no new faults, and ends the present ones.
     void end() {
-        isOver = true;
+        isEnded = true;
         group.network().heal();
-        group.network().setConditions(scenario.calmNetwork());
+        group.network().setConditions(scenario.healthyNetwork());
         for (var member : group.members()) {
             member.machine().setProcessingDelays(scenario.processingDelays());
             member.machine().setClockRate(1);
             member.machine().disk().cancelPowerFailure();
             member.machine().disk().limitCapacity(Long.MAX_VALUE);
             member.machine().unhangDisk();
-            member.mendReads();
+            member.restoreReads();
             member.resume();
             member.start();
         }
     }
 
-    private void arrangeNext(Fault fault, long meanNanos) {
+    private void scheduleNext(Fault fault, long meanNanos) {
         time.after(
                 new Delay(0, meanNanos).draw(random),
                 () -> {
-                    if (!isOver) {
+                    if (!isEnded) {
                         inject(fault);
-                        arrangeNext(fault, meanNanos);
+                        scheduleNext(fault, meanNanos);
                     }
                 });
     }
@@ -76,9 +76,9 @@ final class FaultInjector {
             case SLOW_DISK -> slowDisk(victim());
             case HANGING_DISK -> hangDisk(victim());
             case FULL_DISK -> fillDisk(victim());
-            case UNREADABLE_DISK -> spoilReads(victim());
+            case UNREADABLE_DISK -> failReads(victim());
             case LOST_DISK -> loseDisk(victim());
-            case BAD_CLOCK -> spoilClock(victim());
+            case BAD_CLOCK -> skewClock(victim());
         }
     }
 
@@ -88,11 +88,11 @@ final class FaultInjector {
         } else {
             member.crashInOperation(random.nextInt(6));
         }
-        later(this::arrangeStart, member);
+        later(this::scheduleStart, member);
     }
 
     /// A member may fail again while it recovers.
-    private void arrangeStart(SimulatedMember<?> member) {
+    private void scheduleStart(SimulatedMember<?> member) {
         member.crash();
         if (random.nextInt(5) == 0) {
             member.startAndFail(random.nextInt(4));
@@ -131,26 +131,26 @@ final class FaultInjector {
 
     private void fillDisk(SimulatedMember<?> member) {
         member.machine().disk().limitCapacity(0);
-        later(this::makeRoom, member);
+        later(this::freeSpace, member);
     }
 
     /// Starts a member that could not start because its disk was full.
-    private void makeRoom(SimulatedMember<?> member) {
+    private void freeSpace(SimulatedMember<?> member) {
         member.machine().disk().limitCapacity(Long.MAX_VALUE);
         member.start();
     }
 
-    private void spoilReads(SimulatedMember<?> member) {
-        member.spoilReads(random.nextDouble());
-        later(this::mendReads, member);
+    private void failReads(SimulatedMember<?> member) {
+        member.failReads(random.nextDouble());
+        later(this::restoreReads, member);
     }
 
-    private void mendReads(SimulatedMember<?> member) {
-        member.mendReads();
+    private void restoreReads(SimulatedMember<?> member) {
+        member.restoreReads();
         member.start();
     }
 
-    private void spoilClock(SimulatedMember<?> member) {
+    private void skewClock(SimulatedMember<?> member) {
         var isSlow = random.nextInt(4) > 0;
         member.machine()
                 .setClockRate(isSlow ? random.nextDouble(0.02, 0.5) : random.nextDouble(2, 5));
@@ -178,7 +178,7 @@ final class FaultInjector {
         group.ids().forEach(member -> (random.nextBoolean() ? one : other).add(member));
         cut(one, other);
         cut(other, one);
-        laterMend();
+        healLater();
     }
 
     private void partitionOneWay() {
@@ -194,14 +194,14 @@ final class FaultInjector {
                 }
             }
         }
-        laterMend();
+        healLater();
     }
 
     private void cut(List<MemberId> from, List<MemberId> to) {
         from.forEach(sender -> to.forEach(receiver -> group.network().cut(sender, receiver)));
     }
 
-    private void laterMend() {
+    private void healLater() {
         time.after(outage(drawTimeouts()), group.network()::heal);
     }
 
@@ -213,7 +213,7 @@ final class FaultInjector {
         time.after(
                 outage(timeouts),
                 () -> {
-                    if (!isOver) {
+                    if (!isEnded) {
                         end.accept(of);
                     }
                 });

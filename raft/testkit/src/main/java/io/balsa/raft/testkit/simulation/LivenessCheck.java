@@ -20,12 +20,12 @@ import java.util.random.RandomGenerator;
 /// know that they were removed. (TLA+ would call this liveness; with a time limit it is a safety
 /// property.)
 final class LivenessCheck<R> {
-    private static final int PATIENCE_TIMEOUTS = 60;
+    private static final int RECOVERY_TIMEOUTS = 60;
 
     /// How long a write may take while some disks do not work.
-    private static final int ILL_DISK_TIMEOUTS = 12;
+    private static final int FAULTY_DISK_TIMEOUTS = 12;
 
-    private static final int ILL_DISK_WRITES = 5;
+    private static final int FAULTY_DISK_WRITES = 5;
 
     private final SimulatedGroup<R> group;
     private final SimulatedTime time;
@@ -46,7 +46,7 @@ final class LivenessCheck<R> {
     void run(SimulatedClient<R> client) {
         group.removedMembers().forEach(this::countUnlessAware);
         await("a leader whom everybody follows", this::isAgreed);
-        var members = group.properMembers();
+        var members = group.currentMembers();
         for (var member : members) {
             var write = new Action.Put("after-" + member.id());
             submit(client, member, new Request("k0", write));
@@ -64,11 +64,11 @@ final class LivenessCheck<R> {
                 .toList()
                 .forEach(group::dismiss);
         await("removed member that knows it", this::areRemovedAware);
-        letCompare();
+        awaitDigestExchange();
     }
 
     /// Waits until members have compared what they applied, and would have reported a difference.
-    private void letCompare() {
+    private void awaitDigestExchange() {
         time.runUntil(time.now() + Scenario.SECOND);
         group.watch().stopAtViolation();
     }
@@ -79,11 +79,11 @@ final class LivenessCheck<R> {
     ///
     /// This holds only when all voters count. A member that lost its disk is not part of a majority
     /// until a leader has sent it everything and told it so.
-    void goOnWithoutSomeDisks(SimulatedClient<R> client, RandomGenerator random) {
+    void runWithFaultyDisks(SimulatedClient<R> client, RandomGenerator random) {
         await("a group in which all voters count, and know it", this::allVotersProven);
         var voters =
                 new ArrayList<>(
-                        group.properMembers().stream()
+                        group.currentMembers().stream()
                                 .filter(member -> group.membership().isVoter(member.id()))
                                 .toList());
         var leader = group.leader();
@@ -96,10 +96,10 @@ final class LivenessCheck<R> {
                 member.machine().hangDisk();
             }
         }
-        for (var write = 0; write < ILL_DISK_WRITES; write++) {
+        for (var write = 0; write < FAULTY_DISK_WRITES; write++) {
             var value = new Action.Put("without-" + faulty.size() + "-" + write);
             submit(client, voters.getLast(), new Request("k0", value));
-            await("an answer to a write", ILL_DISK_TIMEOUTS, () -> outstanding == 0);
+            await("an answer to a write", FAULTY_DISK_TIMEOUTS, () -> outstanding == 0);
         }
         if (!faulty.isEmpty() && group.leader() != leader) {
             group.coverage().count("leaderships given up for a disk");
@@ -115,12 +115,12 @@ final class LivenessCheck<R> {
     /// where their logs ended, so they elect it, and it sends them everything again.
     ///
     /// Returns false if one of them does not know it, because the end was damaged, too.
-    boolean recoverDamagedLogs() {
+    boolean recoverCorruptLogs() {
         await("a group in which all voters count, and know it", this::allVotersProven);
         await("equal state before logs are damaged", () -> isAgreed() && isEqual());
         var voters = group.membership().voters();
         var corrupted =
-                group.properMembers().stream()
+                group.currentMembers().stream()
                         .filter(member ->
                                 voters.contains(member.id()) && !member.id().equals(voters.last()))
                         .toList();
@@ -136,7 +136,7 @@ final class LivenessCheck<R> {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        await(what, PATIENCE_TIMEOUTS, condition);
+        await(what, RECOVERY_TIMEOUTS, condition);
     }
 
     private void await(String what, int timeouts, BooleanSupplier condition) {
@@ -146,16 +146,16 @@ final class LivenessCheck<R> {
                 throw new Violation("Liveness", "there is still no " + what + ": " + states());
             }
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
-            bringBackIsolated();
+            readmitIsolated();
             group.watch().stopAtViolation();
         }
     }
 
     /// The operator accepts all isolated members again.
-    private void bringBackIsolated() {
+    private void readmitIsolated() {
         var leader = group.leader();
         if (leader != null) {
-            group.isolatedMembers().forEach(lost -> operatorRequests.sendAllowance(leader, lost));
+            group.isolatedMembers().forEach(lost -> operatorRequests.sendAllowRevert(leader, lost));
         }
     }
 
@@ -167,9 +167,9 @@ final class LivenessCheck<R> {
                 member,
                 request.key,
                 request.action,
-                isAnswered -> {
+                hasResponse -> {
                     outstanding--;
-                    if (!isAnswered && group.properMembers().contains(member)) {
+                    if (!hasResponse && group.currentMembers().contains(member)) {
                         submit(client, member, request);
                     }
                 });
@@ -186,8 +186,8 @@ final class LivenessCheck<R> {
             return false;
         }
         var term = leader.state().term();
-        return group.properMembers().size() == membership.members().size()
-                && group.properMembers().stream()
+        return group.currentMembers().size() == membership.members().size()
+                && group.currentMembers().stream()
                         .allMatch(member ->
                                 member.state().term() == term
                                         && leader.id().equals(member.state().leader())
@@ -199,12 +199,12 @@ final class LivenessCheck<R> {
         var leader = group.leader();
         return leader != null
                 && leader.state().allVotersProven()
-                && group.properMembers().stream()
+                && group.currentMembers().stream()
                         .allMatch(member -> member.state().logTrust() == LogTrust.PROVEN);
     }
 
     private boolean isEqual() {
-        var members = group.properMembers();
+        var members = group.currentMembers();
         var first = members.getFirst();
         var last = first.state().lastEntry();
         return members.stream()

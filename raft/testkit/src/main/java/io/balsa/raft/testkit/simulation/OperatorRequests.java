@@ -29,7 +29,8 @@ final class OperatorRequests<R> {
     }
 
     /// Requests a change that must be refused.
-    void sendWrong(SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
+    void sendInvalid(
+            SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
         group.coverage().count("operator: INVALID_CHANGE");
         submit(
                 member,
@@ -74,7 +75,7 @@ final class OperatorRequests<R> {
     }
 
     /// Asks `member` to accept `lost` again with the data that it has.
-    void sendAllowance(SimulatedMember<R> member, MemberId lost) {
+    void sendAllowRevert(SimulatedMember<R> member, MemberId lost) {
         member.reach((process, life) ->
                 observe(
                         life.node().membership().allowNextRevert(lost, true),

@@ -55,7 +55,7 @@ record Scenario(
                 drawOptions(random, faults, drift),
                 drawSnapshots(random, timing),
                 drawNetwork(random, timing),
-                drawPace(random),
+                drawProcessingDelays(random),
                 faults,
                 drawTasks(random, timing),
                 drift,
@@ -66,7 +66,7 @@ record Scenario(
     }
 
     /// The network and the processing delays after the faults.
-    NetworkConditions calmNetwork() {
+    NetworkConditions healthyNetwork() {
         return NetworkConditions.perfect(new Delay(MILLISECOND, MILLISECOND));
     }
 
@@ -146,7 +146,7 @@ record Scenario(
         return random.nextBoolean() ? 0 : random.nextDouble() * max;
     }
 
-    private static ProcessingDelays drawPace(RandomGenerator random) {
+    private static ProcessingDelays drawProcessingDelays(RandomGenerator random) {
         return new ProcessingDelays(
                 new Delay(1_000, random.nextLong(1_000, MILLISECOND)),
                 new Delay(10_000, random.nextLong(10_000, 5 * MILLISECOND)));

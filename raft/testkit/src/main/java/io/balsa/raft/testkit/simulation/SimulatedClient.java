@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 /// A simulated client. It sends random requests to random members, one after the other, and gives
 /// up waiting after a while.
 final class SimulatedClient<R> {
-    private static final double PATIENCE_TIMEOUTS_MAX = 4;
+    private static final double ELECTION_TIMEOUTS_MAX = 4;
 
     private final int number;
     private final SimulatedGroup<R> group;
@@ -52,7 +52,7 @@ final class SimulatedClient<R> {
         final int entry;
         final Consumer<Boolean> then;
         final long floor = shared.reads().floor();
-        boolean isOver;
+        boolean isEnded;
 
         Request(String key, Action action, Consumer<Boolean> then) {
             this.key = key;
@@ -62,16 +62,16 @@ final class SimulatedClient<R> {
         }
 
         /// Ends the request, and records the result in the history.
-        void end(String how, boolean isAnswered, Runnable record_) {
-            if (isOver) {
+        void end(String how, boolean hasResponse, Runnable recorder) {
+            if (isEnded) {
                 return;
             }
-            isOver = true;
-            record_.run();
+            isEnded = true;
+            recorder.run();
             group.coverage().count("requests: " + how);
             var fingerprint = Fingerprint.mix(entry, how.hashCode());
             group.trace().note(fingerprint, () -> "client " + number + " " + action + ": " + how);
-            then.accept(isAnswered);
+            then.accept(hasResponse);
         }
     }
 
@@ -94,7 +94,7 @@ final class SimulatedClient<R> {
                         scenario.thinkTime().draw(random),
                         () -> {
                             if (!isDone) {
-                                askSomething();
+                                sendRandomRequest();
                             }
                         });
     }
@@ -104,13 +104,13 @@ final class SimulatedClient<R> {
         isDone = true;
     }
 
-    private void askSomething() {
+    private void sendRandomRequest() {
         var key = "k" + random.nextInt(scenario.keys());
         var value = "c" + number + "-" + sent++;
         var action = RegisterActionGenerator.draw(random, value, seen.get(key));
         var member = group.members().get(random.nextInt(group.members().size()));
         if (random.nextInt(8) == 0) {
-            askLocally(member, key);
+            readLocally(member, key);
         }
         submit(member, key, action, _ -> begin());
     }
@@ -145,7 +145,7 @@ final class SimulatedClient<R> {
                                 if (failure == null) {
                                     checkRead(request, life.node());
                                 }
-                                onAnswer(request, process, response, failure);
+                                onResponse(request, process, response, failure);
                             });
         } else {
             var command = registers.command(request.key, request.action);
@@ -154,12 +154,12 @@ final class SimulatedClient<R> {
                             .propose(command)
                             .whenComplete((applied, failure) -> {
                                 if (failure != null || !process.isAlive()) {
-                                    onAnswer(request, process, null, failure);
+                                    onResponse(request, process, null, failure);
                                     return;
                                 }
                                 group.watch().onAcknowledged(applied.id());
                                 var response = registers.toResult(request.action, applied.result());
-                                onAnswer(request, process, response, null);
+                                onResponse(request, process, response, null);
                             });
         }
     }
@@ -171,7 +171,7 @@ final class SimulatedClient<R> {
     }
 
     /// Reads a member's own state, which may be old but never wrong.
-    private void askLocally(SimulatedMember<R> member, String key) {
+    private void readLocally(SimulatedMember<R> member, String key) {
         member.reach((process, life) -> {
             var _ =
                     life.node()
@@ -202,7 +202,7 @@ final class SimulatedClient<R> {
         }
     }
 
-    private void onAnswer(
+    private void onResponse(
             Request request,
             SimulatedRuntime process,
             @Nullable Result response,
@@ -243,7 +243,7 @@ final class SimulatedClient<R> {
 
     /// Long enough for an election, or very short.
     private long timeoutNanos() {
-        var timeouts = random.nextDouble(PATIENCE_TIMEOUTS_MAX);
+        var timeouts = random.nextDouble(ELECTION_TIMEOUTS_MAX);
         return (long) (timeouts * scenario.timing().electionMaxNanos());
     }
 

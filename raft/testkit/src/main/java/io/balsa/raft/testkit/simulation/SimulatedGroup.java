@@ -107,7 +107,7 @@ final class SimulatedGroup<R> {
     }
 
     /// The members of the last committed membership.
-    List<SimulatedMember<R>> properMembers() {
+    List<SimulatedMember<R>> currentMembers() {
         var proper = membership().members();
         return members.stream().filter(member -> proper.contains(member.id())).toList();
     }

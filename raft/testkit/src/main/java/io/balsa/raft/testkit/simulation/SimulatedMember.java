@@ -44,7 +44,7 @@ final class SimulatedMember<R> {
     private final SplittableRandom random;
 
     /// Does it create the group, as one of its first voters?
-    private final boolean isFounder;
+    private final boolean bootstraps;
 
     private @Nullable Life<R> life;
     private boolean isDismissed;
@@ -67,7 +67,7 @@ final class SimulatedMember<R> {
         this.machine = machine;
         this.memberSetup = memberSetup;
         this.random = random;
-        isFounder = id.equals(BOOTSTRAPPER) || random.nextBoolean();
+        bootstraps = id.equals(BOOTSTRAPPER) || random.nextBoolean();
     }
 
     MemberId id() {
@@ -156,7 +156,7 @@ final class SimulatedMember<R> {
     /// Null if the disk has no room to finish what a crash interrupted.
     private @Nullable RaftNode<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
-        var initialMembership = isFounder ? group.initialMembership() : null;
+        var initialMembership = bootstraps ? group.initialMembership() : null;
         var watched = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
         var setup = memberSetup.setup(id, initialMembership, world, watched);
         try {
@@ -233,7 +233,7 @@ final class SimulatedMember<R> {
     /// damaged one.
     void loseDisk() {
         crash();
-        if (random.nextBoolean() && replacesDamagedLog()) {
+        if (random.nextBoolean() && replacesCorruptLog()) {
             return;
         }
         wipeDisk();
@@ -249,12 +249,12 @@ final class SimulatedMember<R> {
     /// whether it knows with which entry that one ended.
     boolean loseLog() {
         crash();
-        return replacesDamagedLog()
+        return replacesCorruptLog()
                 && !Ballot.UNKNOWN.equals(group.watch().groupLogs().of(id).ballotOnDisk().lost());
     }
 
     /// Returns false if no log was damaged, or there is no room for a new one.
-    private boolean replacesDamagedLog() {
+    private boolean replacesCorruptLog() {
         var disk = machine.disk();
         disk.powerOn();
         try {
@@ -279,7 +279,7 @@ final class SimulatedMember<R> {
 
     /// Ends the member, damages one of its files, and starts it with the repairs of a real start.
     /// Unless it replaces its log, it must still find everything that it had written.
-    void restartDamaged(FileDamage corruption, SplittableRandom places) {
+    void restartCorrupted(FileCorruption corruption, SplittableRandom places) {
         if (life == null || hasBadReads) {
             return;
         }
@@ -334,12 +334,12 @@ final class SimulatedMember<R> {
     }
 
     /// From now on, this share of the member's disk reads fails.
-    void spoilReads(double share) {
+    void failReads(double share) {
         hasBadReads = true;
         machine.disk().setReadFaults(new ReadFaults(share, 0));
     }
 
-    void mendReads() {
+    void restoreReads() {
         hasBadReads = false;
         machine.disk().setReadFaults(ReadFaults.NONE);
     }

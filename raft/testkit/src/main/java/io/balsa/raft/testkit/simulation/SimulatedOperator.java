@@ -25,7 +25,7 @@ final class SimulatedOperator<R> {
     private final RandomGenerator random;
     private final OperatorRequests<R> operatorRequests;
     private final MembershipChangeGenerator changeGenerator;
-    private boolean isOver;
+    private boolean isEnded;
 
     SimulatedOperator(
             Scenario scenario,
@@ -41,12 +41,12 @@ final class SimulatedOperator<R> {
     }
 
     void begin() {
-        scenario.tasks().forEach(this::arrangeNext);
+        scenario.tasks().forEach(this::scheduleNext);
     }
 
     /// Sends no more requests, and undoes its prohibitions.
     void end() {
-        isOver = true;
+        isEnded = true;
         for (var member : List.copyOf(group.members())) {
             member.reach((_, life) -> {
                 life.node().switches().elect(true);
@@ -55,14 +55,14 @@ final class SimulatedOperator<R> {
         }
     }
 
-    private void arrangeNext(OperatorTask task, long meanNanos) {
+    private void scheduleNext(OperatorTask task, long meanNanos) {
         time.after(
                 new Delay(0, meanNanos).draw(random),
                 () -> {
-                    if (!isOver) {
+                    if (!isEnded) {
                         attempt(task);
-                        dismissSomebody();
-                        arrangeNext(task, meanNanos);
+                        stopARemovedMember();
+                        scheduleNext(task, meanNanos);
                     }
                 });
     }
@@ -73,7 +73,7 @@ final class SimulatedOperator<R> {
             return;
         }
         switch (task) {
-            case READMIT -> bringBack(view);
+            case READMIT -> readmit(view);
             case TRANSFER -> transfer(view);
             case ELECT -> elect();
             case HEARTBEAT -> {
@@ -126,19 +126,19 @@ final class SimulatedOperator<R> {
         var retired = List.copyOf(group.membership().retired());
         switch (random.nextInt(3)) {
             case 0 ->
-                    operatorRequests.sendWrong(
+                    operatorRequests.sendInvalid(
                             view.member(), MembershipChangeGenerator.nobody(), null);
             case 1 -> {
                 if (!retired.isEmpty()) {
                     var again = retired.get(random.nextInt(retired.size()));
-                    operatorRequests.sendWrong(view.member(), changeGenerator.again(again), null);
+                    operatorRequests.sendInvalid(view.member(), changeGenerator.again(again), null);
                 }
             }
             default -> {
                 var past = group.watch().groupLogs().committedMemberships();
                 if (past.size() > 1) {
                     var old = past.get(random.nextInt(past.size() - 1)).id();
-                    operatorRequests.sendWrong(
+                    operatorRequests.sendInvalid(
                             view.member(), changeGenerator.join(newMembers(1)), old);
                 }
             }
@@ -147,19 +147,19 @@ final class SimulatedOperator<R> {
 
     /// Usually a member that the leader has isolated. Sometimes any member: a permission in
     /// advance, or a request to the wrong member.
-    private void bringBack(OperatorView<R> view) {
+    private void readmit(OperatorView<R> view) {
         var isolated = group.isolatedMembers();
         if (isolated.isEmpty()) {
             if (random.nextInt(4) == 0) {
                 group.note("operator: READMIT");
-                operatorRequests.sendAllowance(view.member(), anyMember().id());
+                operatorRequests.sendAllowRevert(view.member(), anyMember().id());
             }
             return;
         }
         group.note("operator: READMIT");
         var lost = isolated.get(random.nextInt(isolated.size()));
         if (random.nextBoolean()) {
-            operatorRequests.sendAllowance(view.member(), lost);
+            operatorRequests.sendAllowRevert(view.member(), lost);
         } else {
             var voters = new TreeSet<>(view.membership().voters());
             voters.remove(lost);
@@ -170,7 +170,7 @@ final class SimulatedOperator<R> {
     }
 
     /// Stops a removed member at some time, whether or not it knows that it was removed.
-    private void dismissSomebody() {
+    private void stopARemovedMember() {
         var removed = group.removedMembers();
         if (!removed.isEmpty() && random.nextInt(4) == 0) {
             group.dismiss(removed.get(random.nextInt(removed.size())));

@@ -168,7 +168,7 @@ public final class Simulation<R> {
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             if (corruptsFiles) {
-                perhapsDamageAFile(corruption);
+                maybeCorruptAFile(corruption);
             }
             group.watch().stopAtViolation();
         }
@@ -179,24 +179,24 @@ public final class Simulation<R> {
         faultInjector.end();
         var livenessCheck = new LivenessCheck<>(group, time, scenario);
         livenessCheck.run(clients.getFirst());
-        livenessCheck.goOnWithoutSomeDisks(clients.getFirst(), random);
+        livenessCheck.runWithFaultyDisks(clients.getFirst(), random);
         durability.checkEveryoneHasAll();
         service.check();
         checkLinearizability();
-        if (livenessCheck.recoverDamagedLogs()) {
+        if (livenessCheck.recoverCorruptLogs()) {
             durability.checkEveryoneHasAll();
         }
     }
 
     /// @param corruptionRandom its own, so that a seed draws the same scenario with and without
     ///   damage
-    private void perhapsDamageAFile(SplittableRandom corruptionRandom) {
+    private void maybeCorruptAFile(SplittableRandom corruptionRandom) {
         if (corruptionRandom.nextLong(scenario.faultyNanos())
                 < CORRUPTIONS * scenario.timing().heartbeatNanos()) {
             var member = group.members().get(corruptionRandom.nextInt(group.members().size()));
-            var kinds = FileDamage.values();
+            var kinds = FileCorruption.values();
             if (group.canSpareDiskOf(member)) {
-                member.restartDamaged(
+                member.restartCorrupted(
                         kinds[corruptionRandom.nextInt(kinds.length)], corruptionRandom);
             }
         }

@@ -25,10 +25,10 @@ public record DriftingClock(long offsetNanos, double rate) {
         return offsetNanos + (long) (worldNanos * rate);
     }
 
-    /// The first simulated time at which this clock shows `shownNanos` or more.
-    public long worldTimeOf(long shownNanos) {
-        var guess = (long) Math.ceil((shownNanos - offsetNanos) / rate);
-        while (readingAt(guess) < shownNanos) {
+    /// The first simulated time at which this clock shows `readingNanos` or more.
+    public long worldTimeOf(long readingNanos) {
+        var guess = (long) Math.ceil((readingNanos - offsetNanos) / rate);
+        while (readingAt(guess) < readingNanos) {
             guess++;
         }
         return guess;

@@ -25,14 +25,14 @@ final class SimulatedLane implements Lane {
         }
         woken = true;
         if (!running) {
-            arrangeRun();
+            scheduleRun();
         }
     }
 
     @Override
     public void wakeAt(long nanos) {
         var timer = ++timers;
-        runtime.atShown(
+        runtime.atClockReading(
                 nanos,
                 () -> {
                     if (timer == timers) {
@@ -47,7 +47,7 @@ final class SimulatedLane implements Lane {
     }
 
     /// Will this lane probably write to disk, judging by its past?
-    boolean isWriteUnderWay() {
+    boolean isWriteInProgress() {
         return writes && woken && !closed;
     }
 
@@ -65,11 +65,11 @@ final class SimulatedLane implements Lane {
         }
         writes |= runtime.disk().writes() > writesBefore;
         if (woken) {
-            arrangeRun();
+            scheduleRun();
         }
     }
 
-    private void arrangeRun() {
+    private void scheduleRun() {
         runtime.soon(writes, this::run);
     }
 }

@@ -51,7 +51,7 @@ final class SimulatedLink implements Transport.Link {
         reach(() -> receiver.onMessage(from, message));
     }
 
-    void tellUnreachable(MemberId to) {
+    void reportUnreachable(MemberId to) {
         reach(() -> receiver.onUnreachable(to));
     }
 

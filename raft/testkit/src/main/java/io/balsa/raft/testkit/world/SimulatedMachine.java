@@ -42,7 +42,7 @@ public final class SimulatedMachine {
     public void unhangDisk() {
         isDiskHanging = false;
         if (process != null) {
-            process.onDiskAnswers();
+            process.onDiskResumed();
         }
     }
 

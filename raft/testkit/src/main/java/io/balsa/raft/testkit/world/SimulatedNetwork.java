@@ -130,7 +130,7 @@ public final class SimulatedNetwork {
 
     private void drop(SimulatedLink from, MemberId to) {
         if (random.nextDouble() < conditions.notice()) {
-            time.after(conditions.delay().draw(random), () -> from.tellUnreachable(to));
+            time.after(conditions.delay().draw(random), () -> from.reportUnreachable(to));
         }
     }
 }

@@ -85,16 +85,16 @@ public final class SimulatedRuntime implements NodeRuntime {
         alive = false;
         heldBack.clear();
         for (var lane : lanes) {
-            if (machine.disk().hasPower() && lane.isWriteUnderWay() && random.nextInt(4) > 0) {
+            if (machine.disk().hasPower() && lane.isWriteInProgress() && random.nextInt(4) > 0) {
                 machine.disk().losePowerAfter(random.nextInt(3));
-                runToItsDeath(lane);
+                runUntilPowerFails(lane);
             }
         }
         machine.disk().cutPower();
     }
 
     /// Whatever the task does after the power failure has no effect.
-    private static void runToItsDeath(SimulatedLane lane) {
+    private static void runUntilPowerFails(SimulatedLane lane) {
         try {
             lane.run();
         } catch (RuntimeException _) {
@@ -110,7 +110,7 @@ public final class SimulatedRuntime implements NodeRuntime {
         return machine.isDiskHanging();
     }
 
-    void onDiskAnswers() {
+    void onDiskResumed() {
         while (!waitingForDisk.isEmpty()) {
             soon(true, waitingForDisk.remove());
         }
@@ -127,11 +127,11 @@ public final class SimulatedRuntime implements NodeRuntime {
     }
 
     /// [Long#MAX_VALUE] means never.
-    void atShown(long shownNanos, Runnable run) {
-        if (shownNanos == Long.MAX_VALUE) {
+    void atClockReading(long readingNanos, Runnable run) {
+        if (readingNanos == Long.MAX_VALUE) {
             return;
         }
-        var due = machine.clock().worldTimeOf(shownNanos);
+        var due = machine.clock().worldTimeOf(readingNanos);
         time.at(due + machine.processingDelays().run().draw(random), () -> reach(run));
     }
 }

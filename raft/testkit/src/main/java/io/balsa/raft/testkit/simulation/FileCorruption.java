@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 
 /// What a disk does to data long after it has called it durable: in any file of the log and the
 /// snapshots, at any place.
-enum FileDamage {
+enum FileCorruption {
     /// One bit changes.
     BIT_ROT,
 
