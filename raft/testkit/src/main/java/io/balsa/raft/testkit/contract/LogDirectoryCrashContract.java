@@ -49,7 +49,7 @@ public abstract class LogDirectoryCrashContract {
         return new CheckedLogStore(open(place));
     }
 
-    private static LogWorkload life(int seed) {
+    private static LogWorkload workload(int seed) {
         var sizes = new LogWorkload.Sizes(Integer.MAX_VALUE, PAYLOAD_BYTES);
         return new LogWorkload(new SplittableRandom(seed), sizes);
     }
@@ -59,25 +59,26 @@ public abstract class LogDirectoryCrashContract {
         var failures = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var place = directory.resolve("log-" + seed);
-            var life = life(seed);
+            var workload = workload(seed);
             for (var i = 0; i < CHANGES; i += CHANGES / 2) {
                 try (var store = checked(place)) {
-                    life.resumeWith(store);
-                    failures += runWithFailures(life, store, place);
+                    workload.resumeWith(store);
+                    failures += runWithFailures(workload, store, place);
                 }
             }
         }
         assertThat(failures).as("power failures during a write").isGreaterThan(SEEDS * CHANGES);
     }
 
-    private int runWithFailures(LogWorkload life, LogStore store, Path place) throws IOException {
+    private int runWithFailures(LogWorkload workload, LogStore store, Path place)
+            throws IOException {
         var random = new SplittableRandom(CHANGES);
         var failures = 0;
         for (var i = 0; i < CHANGES / 2; i++) {
             var files = read(place);
-            var expected = life.expected();
-            life.change(store);
-            var possible = List.of(expected, life.expected());
+            var expected = workload.expected();
+            workload.change(store);
+            var possible = List.of(expected, workload.expected());
             var written = read(place);
             for (var j = 0; j < FAILURES && isAppendedOnly(files, written); j++) {
                 assertRecovers(interrupted(files, written, random), possible);
@@ -141,18 +142,18 @@ public abstract class LogDirectoryCrashContract {
     @Test
     void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
         var place = directory.resolve("log");
-        var life = life(1);
+        var workload = workload(1);
         for (var i = 0; i < CHANGES; i += CHANGES / 2) {
             try (var store = checked(place)) {
                 for (var j = 0; j < CHANGES / 2; j++) {
-                    life.change(store);
+                    workload.change(store);
                 }
             }
         }
         var files = read(place);
         var reported = 0;
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
-            reported += isDetected(flipped(files, new SplittableRandom(flip)), life) ? 1 : 0;
+            reported += isDetected(flipped(files, new SplittableRandom(flip)), workload) ? 1 : 0;
         }
         assertThat(reported).isPositive();
     }
@@ -167,11 +168,11 @@ public abstract class LogDirectoryCrashContract {
         return corrupted;
     }
 
-    private boolean isDetected(Map<String, byte[]> files, LogWorkload life) throws IOException {
+    private boolean isDetected(Map<String, byte[]> files, LogWorkload workload) throws IOException {
         var place = Files.createTempDirectory(directory, "flip");
         write(place, files);
         try (var store = checked(place)) {
-            life.expected().assertIsIn(store, life.possible());
+            workload.expected().assertIsIn(store, workload.possible());
             return false;
         } catch (IOException expected) {
             return true;

@@ -41,7 +41,7 @@ public abstract class LogStoreCrashContract {
         return new CheckedLogStore(open(disk));
     }
 
-    private LogWorkload life(long seed, int payloadBytes) {
+    private LogWorkload workload(long seed, int payloadBytes) {
         return new LogWorkload(
                 new SplittableRandom(seed), new LogWorkload.Sizes(atomicBytes(), payloadBytes));
     }
@@ -52,18 +52,18 @@ public abstract class LogStoreCrashContract {
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
                 var disk = new SimulatedDisk(new SplittableRandom(seed + 1_000L * operations));
-                var life = life(seed, PAYLOAD_BYTES);
+                var workload = workload(seed, PAYLOAD_BYTES);
                 disk.losePowerAfter(operations);
-                isDone = runsToCompletion(life, disk);
+                isDone = runsToCompletion(workload, disk);
                 disk.powerOn();
-                recover(life, disk);
+                recover(workload, disk);
             }
         }
     }
 
-    private boolean runsToCompletion(LogWorkload life, SimulatedDisk disk) throws IOException {
+    private boolean runsToCompletion(LogWorkload workload, SimulatedDisk disk) throws IOException {
         try {
-            live(life, disk);
+            run(workload, disk);
             disk.cancelPowerFailure();
             return true;
         } catch (PowerFailure expected) {
@@ -71,26 +71,26 @@ public abstract class LogStoreCrashContract {
         }
     }
 
-    private void live(LogWorkload life, Disk disk) throws IOException {
+    private void run(LogWorkload workload, Disk disk) throws IOException {
         try (var store = checked(disk)) {
-            live(life, store);
+            run(workload, store);
         }
     }
 
-    private static void live(LogWorkload life, LogStore store) throws IOException {
+    private static void run(LogWorkload workload, LogStore store) throws IOException {
         for (var i = 0; i < CHANGES; i++) {
-            life.change(store);
+            workload.change(store);
         }
     }
 
     /// Checks the recovered content, continues with it, and checks again.
-    private void recover(LogWorkload life, Disk disk) throws IOException {
+    private void recover(LogWorkload workload, Disk disk) throws IOException {
         try (var store = checked(disk)) {
-            life.resumeWith(store);
-            life.write(store, life.afterwards());
+            workload.resumeWith(store);
+            workload.write(store, workload.afterwards());
         }
         try (var store = checked(disk)) {
-            life.resumeWith(store);
+            workload.resumeWith(store);
         }
     }
 
@@ -99,27 +99,27 @@ public abstract class LogStoreCrashContract {
         var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
-            var life = life(seed, LARGE_PAYLOAD_BYTES);
+            var workload = workload(seed, LARGE_PAYLOAD_BYTES);
             try (var store = checked(disk)) {
                 for (var i = 0; i < CHANGES; i++) {
-                    var write = life.nextWrite();
+                    var write = workload.nextWrite();
                     disk.limitCapacity(disk.usedBytes());
-                    if (isRejected(write, life, store)) {
+                    if (isRejected(write, workload, store)) {
                         rejections++;
-                        waitForSpace(write, life, store, disk);
+                        waitForSpace(write, workload, store, disk);
                     }
                 }
             }
             disk.limitCapacity(Long.MAX_VALUE);
-            recover(life, disk);
+            recover(workload, disk);
         }
         assertDiskWasFull(rejections);
     }
 
-    private static boolean isRejected(LogWrite write, LogWorkload life, LogStore store)
+    private static boolean isRejected(LogWrite write, LogWorkload workload, LogStore store)
             throws IOException {
         try {
-            life.write(store, write);
+            workload.write(store, write);
             return false;
         } catch (DiskFullException expected) {
             return true;
@@ -127,24 +127,24 @@ public abstract class LogStoreCrashContract {
     }
 
     private static void waitForSpace(
-            LogWrite write, LogWorkload life, LogStore store, SimulatedDisk disk)
+            LogWrite write, LogWorkload workload, LogStore store, SimulatedDisk disk)
             throws IOException {
-        assertReadsWhatStays(write, life, store);
-        life.purgeBefore(store, write);
-        assertReadsWhatStays(write, life, store);
-        if (isRejected(write, life, store)) {
+        assertReadsWhatStays(write, workload, store);
+        workload.purgeBefore(store, write);
+        assertReadsWhatStays(write, workload, store);
+        if (isRejected(write, workload, store)) {
             disk.limitCapacity(Long.MAX_VALUE);
-            life.write(store, write);
+            workload.write(store, write);
         }
     }
 
-    private static void assertReadsWhatStays(LogWrite write, LogWorkload life, LogStore store)
+    private static void assertReadsWhatStays(LogWrite write, LogWorkload workload, LogStore store)
             throws IOException {
-        var first = life.expected().purged() + 1;
+        var first = workload.expected().purged() + 1;
         var last = write.keepThrough();
         if (write.reset() == null && first <= last) {
             assertThat(store.read(first, last, Long.MAX_VALUE))
-                    .isEqualTo(life.expected().entriesUpTo(last));
+                    .isEqualTo(workload.expected().entriesUpTo(last));
         }
     }
 
@@ -159,16 +159,16 @@ public abstract class LogStoreCrashContract {
         var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
-            var life = life(seed, LARGE_PAYLOAD_BYTES);
+            var workload = workload(seed, LARGE_PAYLOAD_BYTES);
             for (var i = 0; i < CHANGES; i++) {
                 disk.limitCapacity(Long.MAX_VALUE);
-                recover(life, disk);
+                recover(workload, disk);
                 try (var store = checked(disk)) {
                     disk.limitCapacity(disk.usedBytes());
-                    var write = life.nextWrite();
-                    if (isRejected(write, life, store)) {
+                    var write = workload.nextWrite();
+                    if (isRejected(write, workload, store)) {
                         rejections++;
-                        life.purgeBefore(store, write);
+                        workload.purgeBefore(store, write);
                     }
                 }
             }
@@ -186,16 +186,16 @@ public abstract class LogStoreCrashContract {
                 var whole = new SimulatedDisk(new SplittableRandom(seed));
                 var random = new SplittableRandom(seed + 1_000L * changes);
                 var disk = new FailingDisk(whole, random, changes);
-                var life = life(seed, PAYLOAD_BYTES);
-                rejections += isRejectedAfterDiskFailure(life, disk) ? 1 : 0;
+                var workload = workload(seed, PAYLOAD_BYTES);
+                rejections += isRejectedAfterDiskFailure(workload, disk) ? 1 : 0;
                 hasFailed = disk.hasFailed();
-                recover(life, whole);
+                recover(workload, whole);
             }
         }
         assertThat(rejections).isPositive();
     }
 
-    private boolean isRejectedAfterDiskFailure(LogWorkload life, FailingDisk disk)
+    private boolean isRejectedAfterDiskFailure(LogWorkload workload, FailingDisk disk)
             throws IOException {
         LogStore store;
         try {
@@ -205,28 +205,28 @@ public abstract class LogStoreCrashContract {
             return false;
         }
         try (store) {
-            if (runsToCompletion(life, store)) {
+            if (runsToCompletion(workload, store)) {
                 return false;
             }
             assertThat(disk.hasFailed()).isTrue();
-            assertTakesNoMore(store, life);
+            assertTakesNoMore(store, workload);
             return true;
         }
     }
 
-    private static boolean runsToCompletion(LogWorkload life, LogStore store) {
+    private static boolean runsToCompletion(LogWorkload workload, LogStore store) {
         try {
-            live(life, new CheckedLogStore(store));
+            run(workload, new CheckedLogStore(store));
             return true;
         } catch (IOException reported) {
             return false;
         }
     }
 
-    private static void assertTakesNoMore(LogStore store, LogWorkload life) {
-        var write = life.afterwards();
+    private static void assertTakesNoMore(LogStore store, LogWorkload workload) {
+        var write = workload.afterwards();
         assertThatThrownBy(() -> store.write(write)).isInstanceOf(IOException.class);
-        var expected = life.expected();
+        var expected = workload.expected();
         if (expected.purged() < expected.lastIndex()) {
             var last = expected.idAt(expected.lastIndex());
             assertThatThrownBy(() -> store.purge(last)).isInstanceOf(IOException.class);
@@ -236,12 +236,12 @@ public abstract class LogStoreCrashContract {
     @Test
     void bringsNoWrongEntriesFromADiskThatReadsWrong() throws IOException {
         var disk = new SimulatedDisk(new SplittableRandom(1));
-        var life = life(1, PAYLOAD_BYTES);
-        live(life, disk);
+        var workload = workload(1, PAYLOAD_BYTES);
+        run(workload, disk);
         disk.setReadFaults(new ReadFaults(0.02, 0.02));
         var good = 0;
         for (var i = 0; i < 200; i++) {
-            good += isUnchanged(life, disk) ? 1 : 0;
+            good += isUnchanged(workload, disk) ? 1 : 0;
         }
         assertThat(disk.faultyReads()).isPositive();
         assertThat(good).isPositive();
@@ -251,17 +251,17 @@ public abstract class LogStoreCrashContract {
     void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = new SimulatedDisk(new SplittableRandom(flip));
-            var life = life(3, PAYLOAD_BYTES);
-            live(life, disk);
+            var workload = workload(3, PAYLOAD_BYTES);
+            run(workload, disk);
             disk.flipAnyBit();
-            isUnchanged(life, disk);
+            isUnchanged(workload, disk);
         }
     }
 
     /// Is the content unchanged, or the damage reported?
-    private boolean isUnchanged(LogWorkload life, Disk disk) {
+    private boolean isUnchanged(LogWorkload workload, Disk disk) {
         try (var store = checked(disk)) {
-            life.expected().assertIsIn(store, life.possible());
+            workload.expected().assertIsIn(store, workload.possible());
             return true;
         } catch (IOException reported) {
             assertThat(reported).isNotInstanceOf(PowerFailure.class);

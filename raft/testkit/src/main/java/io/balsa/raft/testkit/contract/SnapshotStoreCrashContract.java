@@ -47,19 +47,19 @@ public abstract class SnapshotStoreCrashContract {
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
                 var disk = disk(seed);
-                var life = new SnapshotWorkload();
+                var workload = new SnapshotWorkload();
                 disk.losePowerAfter(operations);
-                isDone = runsToCompletion(life, disk);
+                isDone = runsToCompletion(workload, disk);
                 disk.powerOn();
-                found.add(recover(life, disk));
+                found.add(recover(workload, disk));
             }
         }
         assertThat(found).containsExactlyInAnyOrder(0L, 1L, 2L, 3L);
     }
 
-    private boolean runsToCompletion(SnapshotWorkload life, Disk disk) throws IOException {
+    private boolean runsToCompletion(SnapshotWorkload workload, Disk disk) throws IOException {
         try (var store = checked(disk)) {
-            life.live(store);
+            workload.run(store);
             return true;
         } catch (PowerFailure expected) {
             return false;
@@ -67,10 +67,10 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     /// Checks that the recovered snapshot is a possible one, returns its index, and continues.
-    private long recover(SnapshotWorkload life, Disk disk) throws IOException {
+    private long recover(SnapshotWorkload workload, Disk disk) throws IOException {
         try (var store = checked(disk)) {
-            var found = life.assertIsPossible(store);
-            life.receive(store, 3, CONTENT_BYTES);
+            var found = workload.assertIsPossible(store);
+            workload.receive(store, 3, CONTENT_BYTES);
             assertThat(newest(store)).isEqualTo(3);
             return found;
         }
@@ -92,13 +92,13 @@ public abstract class SnapshotStoreCrashContract {
     @Test
     void leavesNothingOfADraftThatFillsTheDisk() throws IOException {
         var disk = disk(1);
-        var life = new SnapshotWorkload();
+        var workload = new SnapshotWorkload();
         try (var store = checked(disk)) {
-            life.write(store, 1);
+            workload.write(store, 1);
             var used = disk.usedBytes();
             var capacity = 0;
             disk.limitCapacity(used);
-            while (isRejected(() -> life.write(store, 2))) {
+            while (isRejected(() -> workload.write(store, 2))) {
                 assertThat(disk.usedBytes()).isLessThanOrEqualTo(used);
                 assertThat(newest(store)).isEqualTo(1);
                 capacity += CAPACITY_STEP_BYTES;
@@ -112,13 +112,13 @@ public abstract class SnapshotStoreCrashContract {
     @Test
     void receivesOnceThereIsRoomOnAFullDisk() throws IOException {
         var disk = disk(1);
-        var life = new SnapshotWorkload();
+        var workload = new SnapshotWorkload();
         try (var store = checked(disk)) {
-            life.write(store, 1);
+            workload.write(store, 1);
             var used = disk.usedBytes();
             var capacity = 0;
             disk.limitCapacity(used);
-            while (isRejected(() -> life.receive(store, 2, CONTENT_BYTES))) {
+            while (isRejected(() -> workload.receive(store, 2, CONTENT_BYTES))) {
                 assertThat(newest(store)).isEqualTo(1);
                 capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
@@ -136,25 +136,25 @@ public abstract class SnapshotStoreCrashContract {
                 var whole = disk(seed);
                 var random = new SplittableRandom(seed + 1_000L * changes);
                 var disk = new FailingDisk(whole, random, changes);
-                var life = new SnapshotWorkload();
+                var workload = new SnapshotWorkload();
                 try (var store = checked(disk)) {
-                    runDespiteFailures(life, store);
+                    runDespiteFailures(workload, store);
                 } catch (IOException reported) {
                     assertThat(disk.hasFailed()).isTrue(); // Where it is opened or closed.
                 }
                 hasFailed = disk.hasFailed();
-                recover(life, whole);
+                recover(workload, whole);
             }
         }
     }
 
-    private static void runDespiteFailures(SnapshotWorkload life, SnapshotStore store)
+    private static void runDespiteFailures(SnapshotWorkload workload, SnapshotStore store)
             throws IOException {
         try {
-            life.live(store);
+            workload.run(store);
         } catch (IOException reported) {
-            life.assertIsPossible(store);
-            life.live(store);
+            workload.assertIsPossible(store);
+            workload.run(store);
         }
         assertThat(newest(store)).isEqualTo(3);
     }
@@ -201,13 +201,13 @@ public abstract class SnapshotStoreCrashContract {
     void receivesAgainWhatRottedMeanwhile() throws IOException {
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = disk(flip);
-            var life = new SnapshotWorkload();
+            var workload = new SnapshotWorkload();
             try (var store = checked(disk)) {
-                life.receive(store, 3, CONTENT_BYTES - 1);
+                workload.receive(store, 3, CONTENT_BYTES - 1);
             }
             disk.flipAnyBit();
             try (var store = checked(disk)) {
-                life.receive(store, 3, CONTENT_BYTES);
+                workload.receive(store, 3, CONTENT_BYTES);
                 assertThat(newest(store)).isEqualTo(3);
             }
         }

@@ -63,7 +63,7 @@ final class SnapshotWorkload {
     }
 
     /// Writes a snapshot and a delta, merges both, and receives a snapshot in two parts.
-    void live(SnapshotStore store) throws IOException {
+    void run(SnapshotStore store) throws IOException {
         writeWithDelta(store);
         write(store, 2);
         receive(store, 3, CONTENT_BYTES / 2);
