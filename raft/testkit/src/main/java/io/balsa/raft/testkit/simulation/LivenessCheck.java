@@ -70,7 +70,7 @@ final class LivenessCheck<R> {
     /// Waits until members have compared what they applied, and would have reported a difference.
     private void awaitDigestExchange() {
         time.runUntil(time.now() + Scenario.SECOND);
-        group.watch().stopAtViolation();
+        group.checker().stopAtViolation();
     }
 
     /// While a majority of the voters have working disks, the group accepts writes, whatever the
@@ -147,7 +147,7 @@ final class LivenessCheck<R> {
             }
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             readmitIsolated();
-            group.watch().stopAtViolation();
+            group.checker().stopAtViolation();
         }
     }
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 
 /// A member's log store, observed by the [PropertyChecker].
-record ObservedLogStore(LogStore store, MemberId member, PropertyChecker watch, Coverage coverage)
+record ObservedLogStore(LogStore store, MemberId member, PropertyChecker checker, Coverage coverage)
         implements LogStore {
     @Override
     public RecoveredLog recovery() {
@@ -23,18 +23,18 @@ record ObservedLogStore(LogStore store, MemberId member, PropertyChecker watch, 
     public void write(LogWrite write) throws IOException {
         if (write.reset() != null) {
             coverage.count("logs begun anew behind a snapshot");
-        } else if (write.keepThrough() < watch.groupLogs().of(member).onDisk().lastIndex()) {
+        } else if (write.keepThrough() < checker.groupLogs().of(member).onDisk().lastIndex()) {
             coverage.count("truncations");
         }
-        watch.onWriteBegun(member, write);
+        checker.onWriteBegun(member, write);
         store.write(write);
-        watch.onWritten(member, write);
+        checker.onWritten(member, write);
         coverage.count("writes");
     }
 
     @Override
     public void purge(EntryId through) throws IOException {
-        watch.onPurged(member, through);
+        checker.onPurged(member, through);
         store.purge(through);
         coverage.count("purges");
     }

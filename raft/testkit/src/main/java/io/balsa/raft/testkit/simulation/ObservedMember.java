@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 /// @param digest of the present state of the state machine
 record ObservedMember(
         MemberId member,
-        PropertyChecker watch,
+        PropertyChecker checker,
         Coverage coverage,
         Runnable onTurn,
         LongSupplier digest)
@@ -29,14 +29,14 @@ record ObservedMember(
             case Event.SnapshotFailed _ -> coverage.count("snapshots given up");
             default -> {}
         }
-        watch.onEvent(member, event);
+        checker.onEvent(member, event);
     }
 
     @Override
     public void onEffects(List<Effect> effects) {
         onTurn.run();
         effects.forEach(this::count);
-        watch.onEffects(member, effects);
+        checker.onEffects(member, effects);
     }
 
     @Override
@@ -47,7 +47,7 @@ record ObservedMember(
     @Override
     public void onRestore(SnapshotMetadata snapshot) {
         coverage.count("states restored");
-        watch.onRestored(member, snapshot, digest.getAsLong());
+        checker.onRestored(member, snapshot, digest.getAsLong());
     }
 
     private void count(Effect effect) {
@@ -74,7 +74,7 @@ record ObservedMember(
     }
 
     private void count(Effect.Configure configured) {
-        var before = watch.groupLogs().of(member).memberships();
+        var before = checker.groupLogs().of(member).memberships();
         var promoted = configured.membership().voters();
         promoted.retainAll(before.latest().learners());
         promoted.forEach(_ -> coverage.count("learners promoted"));

@@ -25,9 +25,9 @@ record ObservedStateMachine<R>(
                 .note(
                         Fingerprint.mix(fingerprint, member.value()),
                         () -> member + " applies " + id);
-        group.watch().onApplied(member, id, fingerprint);
+        group.checker().onApplied(member, id, fingerprint);
         var result = machine.apply(id, command);
-        group.watch().onReached(member, id.index(), machine.digest());
+        group.checker().onReached(member, id.index(), machine.digest());
         return result;
     }
 

@@ -37,7 +37,7 @@ final class OperatorRequests<R> {
                 change,
                 expected,
                 done ->
-                        group.watch()
+                        group.checker()
                                 .fail(
                                         new Violation(
                                                 "OnlyWhatIsSafe",
@@ -51,8 +51,8 @@ final class OperatorRequests<R> {
             Consumer<MembershipEntry> onDone) {
         var description = "%s is asked for %s".formatted(member.id(), change);
         group.note(description.hashCode(), description);
-        member.reach((process, life) -> {
-            var membership = life.node().membership();
+        member.reach((process, incarnation) -> {
+            var membership = incarnation.node().membership();
             var response =
                     expected == null
                             ? membership.change(change)
@@ -64,8 +64,8 @@ final class OperatorRequests<R> {
     /// Asks `member` to transfer leadership to `to`, or to the member with the longest log if that
     /// is null.
     void sendTransfer(SimulatedMember<R> member, @Nullable MemberId to) {
-        member.reach((process, life) -> {
-            var membership = life.node().membership();
+        member.reach((process, incarnation) -> {
+            var membership = incarnation.node().membership();
             var response =
                     to == null
                             ? membership.transferLeadership()
@@ -76,9 +76,9 @@ final class OperatorRequests<R> {
 
     /// Asks `member` to accept `lost` again with the data that it has.
     void sendAllowRevert(SimulatedMember<R> member, MemberId lost) {
-        member.reach((process, life) ->
+        member.reach((process, incarnation) ->
                 observe(
-                        life.node().membership().allowNextRevert(lost, true),
+                        incarnation.node().membership().allowNextRevert(lost, true),
                         "allowances",
                         process::isAlive,
                         _ -> {}));
@@ -110,14 +110,15 @@ final class OperatorRequests<R> {
             return "refused: " + rejected.reason().getClass().getSimpleName();
         }
         if (!(reason instanceof RaftException)) {
-            group.watch().fail(new Violation("OnlyKnownFailures", "an operator is told " + reason));
+            group.checker()
+                    .fail(new Violation("OnlyKnownFailures", "an operator is told " + reason));
         }
         return "refused: " + reason.getClass().getSimpleName();
     }
 
     private void checkDone(MembershipEntry done) {
-        if (done.membership().isJoint() || !group.watch().groupLogs().isCommitted(done)) {
-            group.watch()
+        if (done.membership().isJoint() || !group.checker().groupLogs().isCommitted(done)) {
+            group.checker()
                     .fail(
                             new Violation(
                                     "ChangesAreCommitted",

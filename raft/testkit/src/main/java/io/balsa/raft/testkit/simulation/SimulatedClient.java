@@ -128,36 +128,40 @@ final class SimulatedClient<R> {
                         travel(),
                         () -> {
                             var arrived =
-                                    member.reach((process, life) -> send(request, process, life));
+                                    member.reach((process, incarnation) ->
+                                            send(request, process, incarnation));
                             if (!arrived) {
                                 reject(request, "member down");
                             }
                         });
     }
 
-    private void send(Request request, SimulatedRuntime process, SimulatedMember.Life<R> life) {
-        var registers = life.registers();
+    private void send(
+            Request request, SimulatedRuntime process, SimulatedMember.Incarnation<R> incarnation) {
+        var registers = incarnation.registers();
         if (request.action instanceof Action.Get) {
             var _ =
-                    life.node()
+                    incarnation
+                            .node()
                             .read(drawConsistency(), () -> registers.read(request.key))
                             .whenComplete((response, failure) -> {
                                 if (failure == null) {
-                                    checkRead(request, life.node());
+                                    checkRead(request, incarnation.node());
                                 }
                                 onResponse(request, process, response, failure);
                             });
         } else {
             var command = registers.command(request.key, request.action);
             var _ =
-                    life.node()
+                    incarnation
+                            .node()
                             .propose(command)
                             .whenComplete((applied, failure) -> {
                                 if (failure != null || !process.isAlive()) {
                                     onResponse(request, process, null, failure);
                                     return;
                                 }
-                                group.watch().onAcknowledged(applied.id());
+                                group.checker().onAcknowledged(applied.id());
                                 var response = registers.toResult(request.action, applied.result());
                                 onResponse(request, process, response, null);
                             });
@@ -172,10 +176,11 @@ final class SimulatedClient<R> {
 
     /// Reads a member's own state, which may be old but never wrong.
     private void readLocally(SimulatedMember<R> member, String key) {
-        member.reach((process, life) -> {
+        member.reach((process, incarnation) -> {
             var _ =
-                    life.node()
-                            .readLocal(() -> life.registers().read(key))
+                    incarnation
+                            .node()
+                            .readLocal(() -> incarnation.registers().read(key))
                             .whenComplete((read, failure) -> {
                                 if (failure == null && process.isAlive()) {
                                     group.coverage().count("local reads");
@@ -189,7 +194,7 @@ final class SimulatedClient<R> {
         try {
             shared.localReads().checkRead(member, applied);
         } catch (Violation violation) {
-            group.watch().fail(violation);
+            group.checker().fail(violation);
         }
     }
 
@@ -198,7 +203,7 @@ final class SimulatedClient<R> {
         try {
             shared.reads().checkRead(state.member(), request.floor, state.appliedIndex());
         } catch (Violation violation) {
-            group.watch().fail(violation);
+            group.checker().fail(violation);
         }
     }
 
@@ -216,7 +221,7 @@ final class SimulatedClient<R> {
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(reason instanceof RaftException rejection)) {
-            group.watch().fail(new Violation("OnlyKnownFailures", "a client is told " + reason));
+            group.checker().fail(new Violation("OnlyKnownFailures", "a client is told " + reason));
         } else if (rejection.mayHaveHappened()) {
             shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
         } else {

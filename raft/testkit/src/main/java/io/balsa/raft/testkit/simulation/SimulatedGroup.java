@@ -36,7 +36,8 @@ final class SimulatedGroup<R> {
     private int lastNumber;
 
     /// The surroundings of a group.
-    record Environment(SimulatedTime time, Trace trace, Coverage coverage, PropertyChecker watch) {}
+    record Environment(
+            SimulatedTime time, Trace trace, Coverage coverage, PropertyChecker checker) {}
 
     SimulatedGroup(
             Environment environment,
@@ -103,7 +104,7 @@ final class SimulatedGroup<R> {
 
     /// The last membership that is known to be committed.
     Membership membership() {
-        return watch().groupLogs().membership();
+        return checker().groupLogs().membership();
     }
 
     /// The members of the last committed membership.
@@ -122,7 +123,7 @@ final class SimulatedGroup<R> {
     List<SimulatedMember<R>> spareMembers() {
         var used = new TreeSet<>(initialMembership().members());
         for (var member : members) {
-            for (var known : watch().groupLogs().of(member.id()).memberships().entries()) {
+            for (var known : checker().groupLogs().of(member.id()).memberships().entries()) {
                 used.addAll(known.membership().members());
                 used.addAll(known.membership().retired());
             }
@@ -163,8 +164,8 @@ final class SimulatedGroup<R> {
         return service;
     }
 
-    PropertyChecker watch() {
-        return environment.watch();
+    PropertyChecker checker() {
+        return environment.checker();
     }
 
     Coverage coverage() {
@@ -208,7 +209,7 @@ final class SimulatedGroup<R> {
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
         coverage().count("messages");
         if (message instanceof PeerMessage.Protocol(var protocol, _)) {
-            watch().onSent(from, to, protocol);
+            checker().onSent(from, to, protocol);
         } else if (message instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
         }

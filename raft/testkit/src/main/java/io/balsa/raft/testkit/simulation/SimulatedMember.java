@@ -46,12 +46,13 @@ final class SimulatedMember<R> {
     /// Does it create the group, as one of its first voters?
     private final boolean bootstraps;
 
-    private @Nullable Life<R> life;
+    private @Nullable Incarnation<R> incarnation;
     private boolean isDismissed;
     private boolean hasBadReads;
 
     /// The time from a start to the next crash.
-    record Life<R>(SimulatedRuntime process, RaftNode<R> node, RegisterStateMachine<R> registers) {}
+    record Incarnation<R>(
+            SimulatedRuntime process, RaftNode<R> node, RegisterStateMachine<R> registers) {}
 
     /// The stores on its disk.
     private record Stores(LogStore log, SnapshotStore snapshots) {}
@@ -79,33 +80,33 @@ final class SimulatedMember<R> {
     }
 
     boolean isUp() {
-        return life != null;
+        return incarnation != null;
     }
 
     RaftState state() {
-        return living().node().state();
+        return running().node().state();
     }
 
     long digest() {
-        return living().registers().digest();
+        return running().registers().digest();
     }
 
     /// The memberships in its log.
     MembershipHistory memberships() {
-        return group.watch().groupLogs().of(id).memberships();
+        return group.checker().groupLogs().of(id).memberships();
     }
 
-    private Life<R> living() {
-        if (life == null) {
+    private Incarnation<R> running() {
+        if (incarnation == null) {
             throw new IllegalStateException(id + " is down");
         }
-        return life;
+        return incarnation;
     }
 
     /// Delivers a request to the member: now, after its pause, or never. Returns false if it is
     /// down.
-    boolean reach(BiConsumer<SimulatedRuntime, Life<R>> request) {
-        var present = life;
+    boolean reach(BiConsumer<SimulatedRuntime, Incarnation<R>> request) {
+        var present = incarnation;
         if (present == null) {
             return false;
         }
@@ -115,7 +116,7 @@ final class SimulatedMember<R> {
 
     /// Starts the member unless it is running.
     void start() {
-        if (life != null || isDismissed) {
+        if (incarnation != null || isDismissed) {
             return;
         }
         note("starts");
@@ -129,14 +130,14 @@ final class SimulatedMember<R> {
         var registers = memberSetup.systemUnderTest().machines().get();
         var observer =
                 new ObservedMember(
-                        id, group.watch(), group.coverage(), this::onTurn, registers::digest);
+                        id, group.checker(), group.coverage(), this::onTurn, registers::digest);
         var world =
                 new RaftSetup.Environment(
                         process,
                         new ObservedLogStore(
                                 new CheckedLogStore(stores.log()),
                                 id,
-                                group.watch(),
+                                group.checker(),
                                 group.coverage()),
                         new CheckedSnapshotStore(stores.snapshots()),
                         group.network().transport(id, process),
@@ -148,7 +149,7 @@ final class SimulatedMember<R> {
             process.crash();
             return;
         }
-        life = new Life<>(process, node, registers);
+        incarnation = new Incarnation<>(process, node, registers);
         group.service().onStarted(new SimulatedService.Member<>(id, process, node, registers));
         var _ = node.termination().whenComplete((_, reason) -> onTerminated(process, reason));
     }
@@ -157,8 +158,8 @@ final class SimulatedMember<R> {
     private @Nullable RaftNode<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var initialMembership = bootstraps ? group.initialMembership() : null;
-        var watched = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
-        var setup = memberSetup.setup(id, initialMembership, world, watched);
+        var observed = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
+        var setup = memberSetup.setup(id, initialMembership, world, observed);
         try {
             return RaftNode.start(setup);
         } catch (UncheckedIOException failure) {
@@ -174,7 +175,8 @@ final class SimulatedMember<R> {
         try {
             var stores = openStores();
             var log = stores.log();
-            group.watch().onStarted(id, log.recovery(), entries(log), stores.snapshots().newest());
+            group.checker()
+                    .onStarted(id, log.recovery(), entries(log), stores.snapshots().newest());
             return stores;
         } catch (DiskFullException full) {
             return null;
@@ -200,7 +202,7 @@ final class SimulatedMember<R> {
 
     /// Starts the member unless it is running, and lets it crash after this many disk operations.
     void startAndFail(int operations) {
-        if (life != null || isDismissed) {
+        if (incarnation != null || isDismissed) {
             return;
         }
         note("fails while it starts");
@@ -221,10 +223,10 @@ final class SimulatedMember<R> {
 
     /// Ends the member at once.
     void crash() {
-        if (life != null) {
+        if (incarnation != null) {
             note("crashes");
-            var process = life.process();
-            life = null;
+            var process = incarnation.process();
+            incarnation = null;
             process.crash();
         }
     }
@@ -242,7 +244,7 @@ final class SimulatedMember<R> {
     private void wipeDisk() {
         note("loses its disk");
         machine.disk().wipe();
-        group.watch().onDiskLost(id);
+        group.checker().onDiskLost(id);
     }
 
     /// Ends the member. At its next start it finds a new log in place of a damaged one. Returns
@@ -250,7 +252,7 @@ final class SimulatedMember<R> {
     boolean loseLog() {
         crash();
         return replacesCorruptLog()
-                && !Ballot.UNKNOWN.equals(group.watch().groupLogs().of(id).ballotOnDisk().lost());
+                && !Ballot.UNKNOWN.equals(group.checker().groupLogs().of(id).ballotOnDisk().lost());
     }
 
     /// Returns false if no log was damaged, or there is no room for a new one.
@@ -270,7 +272,7 @@ final class SimulatedMember<R> {
                 return false; // The log did not need that byte any more.
             }
             note("replaces its damaged log");
-            group.watch().onLogReplaced(id, stores.log().recovery().ballot());
+            group.checker().onLogReplaced(id, stores.log().recovery().ballot());
             return true;
         } catch (IOException full) {
             return false;
@@ -280,7 +282,7 @@ final class SimulatedMember<R> {
     /// Ends the member, damages one of its files, and starts it with the repairs of a real start.
     /// Unless it replaces its log, it must still find everything that it had written.
     void restartCorrupted(FileCorruption corruption, SplittableRandom places) {
-        if (life == null || hasBadReads) {
+        if (incarnation == null || hasBadReads) {
             return;
         }
         crash();
@@ -308,14 +310,14 @@ final class SimulatedMember<R> {
             var ballot = stores.log().recovery().ballot();
             if (ballot.unproven()) {
                 note("replaces its log after random damage");
-                group.watch().onLogReplaced(id, ballot);
+                group.checker().onLogReplaced(id, ballot);
             }
         }
     }
 
     /// Has a leader sent the member everything that it may have forgotten?
     boolean isProven() {
-        return !group.watch().groupLogs().of(id).ballotOnDisk().unproven();
+        return !group.checker().groupLogs().of(id).ballotOnDisk().unproven();
     }
 
     /// Ends the member for good.
@@ -328,7 +330,7 @@ final class SimulatedMember<R> {
 
     /// Ends the member during one of its next disk operations.
     void crashInOperation(int number) {
-        if (life != null) {
+        if (incarnation != null) {
             machine.disk().losePowerAfter(number, this::crash);
         }
     }
@@ -345,23 +347,23 @@ final class SimulatedMember<R> {
     }
 
     void pause() {
-        if (life != null) {
+        if (incarnation != null) {
             note("pauses");
-            life.process().pause();
+            incarnation.process().pause();
         }
     }
 
     void resume() {
-        if (life != null && life.process().isPaused()) {
+        if (incarnation != null && incarnation.process().isPaused()) {
             note("goes on");
-            life.process().resume();
+            incarnation.process().resume();
         }
     }
 
     private void onTurn() {
-        if (life != null) {
-            group.watch().onState(life.node().state());
-            checkNotDiverged(life.node());
+        if (incarnation != null) {
+            group.checker().onState(incarnation.node().state());
+            checkNotDiverged(incarnation.node());
         }
     }
 
@@ -370,7 +372,7 @@ final class SimulatedMember<R> {
         var others = node.divergedFrom();
         if (!others.isEmpty()) {
             var what = id + " says that it has diverged from " + others;
-            group.watch().fail(new Violation("NobodyDiverges", what));
+            group.checker().fail(new Violation("NobodyDiverges", what));
         }
     }
 
@@ -383,7 +385,7 @@ final class SimulatedMember<R> {
             note("stops by itself for its disk");
             crash();
         } else {
-            group.watch().fail(new Violation("NobodyStopsByItself", id + " stopped: " + reason));
+            group.checker().fail(new Violation("NobodyStopsByItself", id + " stopped: " + reason));
         }
     }
 

@@ -48,9 +48,9 @@ final class SimulatedOperator<R> {
     void end() {
         isEnded = true;
         for (var member : List.copyOf(group.members())) {
-            member.reach((_, life) -> {
-                life.node().switches().elect(true);
-                life.node().switches().heartbeat(true);
+            member.reach((_, incarnation) -> {
+                incarnation.node().switches().elect(true);
+                incarnation.node().switches().heartbeat(true);
             });
         }
     }
@@ -135,7 +135,7 @@ final class SimulatedOperator<R> {
                 }
             }
             default -> {
-                var past = group.watch().groupLogs().committedMemberships();
+                var past = group.checker().groupLogs().committedMemberships();
                 if (past.size() > 1) {
                     var old = past.get(random.nextInt(past.size() - 1)).id();
                     operatorRequests.sendInvalid(
@@ -242,7 +242,7 @@ final class SimulatedOperator<R> {
     }
 
     private void tell(SimulatedMember<R> member, Consumer<RaftNode<R>> what) {
-        member.reach((_, life) -> what.accept(life.node()));
+        member.reach((_, incarnation) -> what.accept(incarnation.node()));
     }
 
     private SimulatedMember<R> anyMember() {

@@ -70,9 +70,9 @@ public final class Simulation<R> {
         durability = new DurabilityOfAcknowledgedWrites(groupLogs);
         var reads = new ReadsSeeAcknowledgedWrites();
         var localReads = new LocalReadsAreMonotonic(groupLogs);
-        var watch = watch(groupLogs, reads, localReads);
-        var environment = new SimulatedGroup.Environment(time, trace, coverage, watch);
-        service = systemUnderTest.services().create(world(watch));
+        var checker = checker(groupLogs, reads, localReads);
+        var environment = new SimulatedGroup.Environment(time, trace, coverage, checker);
+        service = systemUnderTest.services().create(world(checker));
         group =
                 new SimulatedGroup<>(
                         environment, scenario, systemUnderTest, service, random.split());
@@ -86,7 +86,7 @@ public final class Simulation<R> {
     }
 
     /// The service has its own random numbers, so the rest of a run is the same without it.
-    private SimulatedService.World world(PropertyChecker watch) {
+    private SimulatedService.World world(PropertyChecker checker) {
         var hasBadClocks = scenario.faults().containsKey(Fault.BAD_CLOCK);
         return new SimulatedService.World(
                 time,
@@ -94,10 +94,10 @@ public final class Simulation<R> {
                 hasBadClocks ? Double.POSITIVE_INFINITY : scenario.clockDrift(),
                 scenario.timing().electionMaxNanos(),
                 coverage,
-                watch::fail);
+                checker::fail);
     }
 
-    private PropertyChecker watch(
+    private PropertyChecker checker(
             GroupLogs groupLogs,
             ReadsSeeAcknowledgedWrites reads,
             LocalReadsAreMonotonic localReads) {
@@ -148,7 +148,7 @@ public final class Simulation<R> {
             violation = new Violation("NoExceptions", broken.toString());
             violation.initCause(broken);
         }
-        var first = group.watch().violation();
+        var first = group.checker().violation();
         coverage.count("seeds");
         coverage.add("simulated seconds", time.now() / Scenario.SECOND);
         coverage.add("acknowledged writes", durability.count());
@@ -170,7 +170,7 @@ public final class Simulation<R> {
             if (corruptsFiles) {
                 maybeCorruptAFile(corruption);
             }
-            group.watch().stopAtViolation();
+            group.checker().stopAtViolation();
         }
         trace.note(0, () -> "the faults are over");
         clients.forEach(SimulatedClient::end);
