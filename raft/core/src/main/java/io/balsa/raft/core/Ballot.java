@@ -6,28 +6,29 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Objects;
 
-/// What a member must never forget about elections: its term, and its vote in that term (Figure 2,
-/// `currentTerm` and `votedFor`). It is on disk before any answer that depends on it.
+/// A member's persistent election state: its term and its vote in that term (Figure 2,
+/// `currentTerm` and `votedFor`; etcd's `HardState`). It is durable before any response that
+/// depends on it is sent.
 ///
-/// @param unproven may the member have acknowledged something that it has lost? True while it is
-///   empty, because it may have lost its disk, and from then on until a leader has brought it up to
-///   date: see `OwnLogTrust`
-/// @param lost the last entry that the member had before its data was damaged, or [#UNKNOWN]; null
-///   if it has lost nothing that it knows of. While there is one, the member is unproven too, and
-///   votes only for candidates whose log does not end before it
+/// @param unproven whether the member may have lost entries or votes that it acknowledged. An empty
+///   member cannot tell whether it is new or has lost its disk, so it is unproven until a leader
+///   has caught it up: see `OwnLogTrust`
+/// @param lost the member's last entry before its data was corrupted, or [#UNKNOWN]; null if it
+///   knows of no loss. While this is set, the member is also unproven, and votes only for
+///   candidates whose log does not end before this entry
 public record Ballot(
         long term, @Nullable MemberId votedFor, boolean unproven, @Nullable EntryId lost) {
-    /// The largest term and index. With an election every microsecond, it would be reached after
-    /// 146,000 years.
+    /// The largest term and index. At one election per microsecond, it is reached after 146,000
+    /// years.
     public static final long TERM_MAX = 1L << 62;
 
-    /// Nobody knows where a damaged log ended. No candidate has more than that.
+    /// The end of a corrupt log when it cannot be determined. No candidate's log reaches it.
     public static final EntryId UNKNOWN = new EntryId(Long.MAX_VALUE, Long.MAX_VALUE);
 
     /// The ballot of a member that is new or has lost its disk.
     public static final Ballot NONE = new Ballot(0, null, true);
 
-    /// The ballot of a member whose data is not damaged.
+    /// The ballot of a member without corrupt data.
     public Ballot(long term, @Nullable MemberId votedFor, boolean unproven) {
         this(term, votedFor, unproven, null);
     }
@@ -37,7 +38,7 @@ public record Ballot(
         this(term, votedFor, false);
     }
 
-    /// The ballot of the same member after it has removed damaged data.
+    /// The ballot of the same member after it has discarded corrupt data.
     ///
     /// @param last the last entry that it had, or [#UNKNOWN]
     public Ballot withCorruption(EntryId last) {
@@ -45,25 +46,25 @@ public record Ballot(
                 term, votedFor, true, lost == null || last.compareTo(lost) > 0 ? last : lost);
     }
 
-    /// Does the member know that it has lost something, because its data was damaged?
+    /// Whether the member knows that it has lost data to corruption.
     public boolean repairing() {
         return lost != null;
     }
 
-    /// Can the vote of this term still be given to `candidate`?
+    /// Whether this term's vote can still be granted to `candidate`.
     boolean canVoteFor(MemberId candidate) {
         return votedFor == null || votedFor.equals(candidate);
     }
 
-    /// If `other` is found after a crash, are all promises of this ballot kept? The member may be
-    /// unproven again.
+    /// Whether recovering `other` after a crash preserves this ballot's term and vote. The member
+    /// may be unproven again.
     boolean hasSameTermAndVote(Ballot other) {
         return term == other.term && Objects.equals(votedFor, other.votedFor);
     }
 
     /// The next ballot of the same member.
     Ballot next(long term, @Nullable MemberId votedFor) {
-        check(term >= this.term, "terms only grow");
+        check(term >= this.term, "terms never decrease");
         check(
                 term > this.term || this.votedFor == null || this.votedFor.equals(votedFor),
                 "one vote per term");

@@ -15,7 +15,7 @@ final class CampaignPolicy {
         this.random = random;
     }
 
-    /// What this member is to its group.
+    /// This member's status in its group.
     MembershipStatus membershipStatus() {
         return MembershipStatus.of(
                 state.self(),
@@ -24,15 +24,15 @@ final class CampaignPolicy {
                 isKnownToBeRemoved);
     }
 
-    /// Others have told this member that it was removed from the group.
+    /// Records that another member reported this member's removal.
     void learnRemoval() {
         isKnownToBeRemoved = true;
     }
 
-    /// May this member campaign? Voters of the latest membership may. So may voters of the
-    /// committed one, because the latest may be lost together with its leader. A member whose disk
-    /// accepts no writes may not, since it could not store its own vote. Nor may one that replaces
-    /// damaged data.
+    /// Whether this member may campaign. Voters of the latest membership may, and so may voters of
+    /// the committed one, because the latest may be lost together with its leader. A member with an
+    /// unwritable disk may not, since it cannot persist its own vote; nor may one that is repairing
+    /// corrupt data.
     boolean isEligible() {
         return membershipStatus() == MembershipStatus.VOTER
                 && !state.ownLogTrust().isIsolated()
@@ -40,13 +40,13 @@ final class CampaignPolicy {
                 && state.canWrite();
     }
 
-    /// May it campaign without being asked to?
+    /// Whether it campaigns when its election timeout expires.
     boolean campaignsAutomatically() {
         return isEligible() && state.switches().elect() && priority() > 0;
     }
 
-    /// How long to wait before the next campaign. The time is random, so that members seldom
-    /// campaign at once (§5.2), and longer for a member with a low priority.
+    /// The time until the next campaign: randomized to avoid split votes (§5.2), and longer for a
+    /// member with a low priority.
     long electionTimeout() {
         var timing = state.timing();
         return random.nextLong(timing.electionMinNanos(), timing.electionMaxNanos())

@@ -29,8 +29,9 @@ final class CandidateState implements RoleState {
         }
     }
 
-    /// It needs a majority of proven voters, or all voters. While at most a minority has lost its
-    /// disk, both include somebody with each committed entry, who refuses a candidate without it.
+    /// Winning takes a majority of proven voters, or all voters. As long as at most a minority has
+    /// lost its disk, either set includes a holder of every committed entry, which rejects a
+    /// candidate that lacks it.
     boolean isWon(Membership membership) {
         return membership.isQuorum(provenSupporters)
                 || (!membership.isEmpty() && supporters.containsAll(membership.voters()));

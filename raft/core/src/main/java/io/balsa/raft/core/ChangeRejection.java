@@ -2,7 +2,7 @@ package io.balsa.raft.core;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why a member did not create a group, change the membership, or transfer leadership.
+/// Why a member rejected a bootstrap, a membership change or a leadership transfer.
 public sealed interface ChangeRejection {
     /// The reason concerns one member.
     sealed interface MemberRelated extends ChangeRejection {
@@ -12,31 +12,31 @@ public sealed interface ChangeRejection {
     /// The reason concerns a leadership transfer.
     sealed interface TransferRelated extends ChangeRejection {}
 
-    /// This member does not lead. `leader` is the one that does; null if unknown.
+    /// This member is not the leader. `leader` is null if unknown.
     record NotLeader(@Nullable MemberId leader) implements ChangeRejection {}
 
-    /// The leader has not committed an entry of its term yet, so it does not know what earlier
-    /// leaders committed. Try again soon.
+    /// The leader has not yet committed an entry in its term, so it does not know what earlier
+    /// leaders committed. Retry shortly.
     record NotReady() implements ChangeRejection {}
 
-    /// An earlier change is not complete. Its entry is `id`.
+    /// An earlier change, in entry `id`, is still in progress.
     record InProgress(EntryId id) implements ChangeRejection {}
 
-    /// `limit` changes without effect already wait for a quorum to confirm this leader. Try again
-    /// soon.
+    /// `limit` no-op changes are already waiting for a quorum to confirm this leader. Retry
+    /// shortly.
     record TooManyNoOpChanges(long limit) implements ChangeRejection {}
 
-    /// The current membership is not the expected one, but that of entry `actual`.
+    /// The current membership is not the expected one; it is in entry `actual`.
     record MembershipMismatch(EntryId actual) implements ChangeRejection {}
 
     /// This member already belongs to a group. Its membership is in entry `membership`.
     record GroupExists(EntryId membership) implements ChangeRejection {}
 
-    /// There would be no voter.
+    /// The change would leave no voters.
     record EmptyMembership() implements ChangeRejection {}
 
-    /// Of the `voters` that there would be, only `responsive` answer. Without a majority, neither
-    /// this change nor anything later could be committed.
+    /// Only `responsive` of the resulting `voters` are responding. Without a majority, neither this
+    /// change nor anything after it could be committed.
     record NoMajorityLeft(int responsive, int voters) implements ChangeRejection {}
 
     /// The group has no such member, or the member does not have the role that the change requires.
@@ -45,24 +45,24 @@ public sealed interface ChangeRejection {
     /// The group already has this member, with another address or as a voter.
     record MemberExists(MemberId member) implements MemberRelated {}
 
-    /// The id belongs to a removed member. Ids are never used again, because the removed member may
-    /// still exist, and its old promises must not count for another one.
+    /// The id belongs to a removed member. Ids are never reused: the removed member may still be
+    /// running, and its votes and acknowledgements must not be attributed to another member.
     record ReusedId(MemberId member) implements MemberRelated {}
 
-    /// The member should become a voter, but lacks entries, and has been silent for long or was not
-    /// to be waited for. It stays a learner. Ask for the change again when it is up to date.
+    /// The member to be promoted is behind, and either has been unresponsive for too long or the
+    /// change was not allowed to wait. It stays a learner. Retry once it has caught up.
     record NotCaughtUp(MemberId member) implements MemberRelated {}
 
-    /// The change waited for this member to catch up, and somebody removed it.
+    /// This member was removed while the change was waiting for it to catch up.
     record CancelledByRemoval(MemberId member) implements MemberRelated {}
 
-    /// Only a voter of the new group can create it, and this member is none.
+    /// Only one of a new group's voters can bootstrap it, and this member is not among them.
     record NotAnInitialVoter(MemberId member) implements MemberRelated {}
 
     /// Only voters can become leader.
     record NotAVoter(MemberId member) implements MemberRelated {}
 
-    /// The member does not answer, or lacks too much of the log to become leader soon.
+    /// The member is unresponsive, or too far behind to take over soon.
     record TooFarBehind(MemberId member) implements MemberRelated {}
 
     /// Leadership is being transferred to `to`.
@@ -71,12 +71,13 @@ public sealed interface ChangeRejection {
     /// `to` did not become leader in time.
     record TransferTimedOut(MemberId to) implements TransferRelated {}
 
-    /// This member's disk accepts no writes, and without it there is no quorum that could store its
-    /// votes for the next leader.
+    /// This member's disk is unwritable, and the remaining voters are not a quorum that could
+    /// persist votes for the next leader.
     record NoQuorumToElect() implements TransferRelated {}
 
-    /// This member stopped leading. If a membership change had begun, the next leader completes it
-    /// or it is undone. If it still waited for new voters to catch up, it has ended: they stay
-    /// learners, and no later leader promotes them by itself. Ask for it again.
+    /// This member lost leadership. If a membership change had started, the next leader either
+    /// completes it or it is rolled back. If it was still waiting for new voters to catch up, it is
+    /// abandoned: they stay learners, and no later leader promotes them automatically. Retry the
+    /// change.
     record LeadershipLost() implements ChangeRejection {}
 }

@@ -1,7 +1,7 @@
 package io.balsa.raft.core;
 
-/// Checks the rules that must always hold. It is always on: a member that breaks a rule stops,
-/// rather than continue with wrong data.
+/// Invariant checks. They are always enabled: a member that violates an invariant stops rather than
+/// continue with wrong data.
 public final class Check {
     private Check() {}
 
@@ -14,7 +14,7 @@ public final class Check {
         }
     }
 
-    /// A rule of the program was broken. This is a bug in Balsa, not a fault of the environment.
+    /// An invariant was violated. This is a bug in Balsa, not a fault of the environment.
     public static final class BrokenInvariant extends IllegalStateException {
         private static final long serialVersionUID = 1;
 

@@ -24,8 +24,8 @@ final class CoreState {
     private final Outbox outbox;
     private final OwnLogTrust ownLogTrust;
 
-    /// Members that an operator has accepted again, although they lost entries. Leaders use this,
-    /// but it must survive one leadership: the same member may be elected again.
+    /// Members that an operator has readmitted although they lost entries. Only a leader uses this,
+    /// but it outlives a term because the same member may be reelected.
     private final SortedSet<MemberId> allowedReverts = new TreeSet<>();
 
     private Ballot ballot;
@@ -44,7 +44,7 @@ final class CoreState {
         ballot = persisted.ballot();
         log = new RaftLog(persisted, sizes);
         commit = persisted.commitIndex();
-        check(commit <= log.lastIndex(), "what was applied is in the log");
+        check(commit <= log.lastIndex(), "the applied entries are in the log");
         durability = new Durability(ballot, log.lastIndex());
         outbox = new Outbox(ballot, commit);
         roleState = FollowerState.unstarted();
@@ -139,7 +139,7 @@ final class CoreState {
         return heardAt;
     }
 
-    /// There was a leader at `time`.
+    /// Records that a leader was alive at `time`.
     void recordLeaderContact(long time) {
         heardAt = Math.max(heardAt, Math.min(time, now));
     }
@@ -156,7 +156,7 @@ final class CoreState {
         return disk;
     }
 
-    /// Does this member's disk accept writes?
+    /// Whether this member's disk accepts writes.
     boolean canWrite() {
         return disk == DiskState.WRITABLE;
     }
@@ -165,14 +165,14 @@ final class CoreState {
         this.disk = disk;
     }
 
-    /// A new number, larger than those before in this run. It is almost certainly also different
-    /// from those of earlier runs.
+    /// A number larger than all earlier ones since this start, and almost certainly distinct from
+    /// those used before a restart.
     long freshNumber() {
         return ++freshNumber;
     }
 
     void passTime(long now) {
-        check(now >= this.now, "time never goes back");
+        check(now >= this.now, "time never goes backwards");
         this.now = now;
     }
 
@@ -189,7 +189,7 @@ final class CoreState {
         ballot = ballot.proven(proven);
     }
 
-    /// The `unprovenId` in this member's answers.
+    /// The `unprovenId` in this member's responses.
     long unprovenId() {
         return ownLogTrust.unprovenId();
     }
@@ -205,21 +205,21 @@ final class CoreState {
         return log.append(term(), count, bytes);
     }
 
-    /// Creates a group: the first membership becomes entry 1 of term 1. Nobody ever leads that
-    /// term. So all founders write the same entry, and can repeat it.
+    /// Bootstraps a group: the initial membership becomes entry 1 of term 1. That term never has a
+    /// leader, so all initial voters write the same entry, and bootstrapping is idempotent.
     void begin(Membership membership) {
-        check(log.lastIndex() == 0, "a group begins once");
+        check(log.lastIndex() == 0, "a group is bootstrapped once");
         if (term() == 0) {
             vote(1, null);
         }
         configure(1, membership);
     }
 
-    /// Appends a membership, which is in force at once (§6).
+    /// Appends a membership, which takes effect immediately (§6).
     void configure(Membership membership) {
         check(
                 committedMembership().equals(effectiveMembership()),
-                "one change of membership at a time (§6)");
+                "one membership change at a time (§6)");
         configure(term(), membership);
     }
 
@@ -227,8 +227,8 @@ final class CoreState {
         outbox.emit(new Effect.Configure(log.append(term, membership), membership));
     }
 
-    /// Adds the entries of `slice`, whose previous entry is in the log. Drops entries that
-    /// contradict them (§5.3).
+    /// Appends the entries of `slice`, whose previous entry is in the log. Truncates conflicting
+    /// entries (§5.3).
     void adopt(LogSlice slice) {
         var difference = log.firstDifference(slice);
         if (difference > slice.lastIndex()) {
@@ -240,10 +240,10 @@ final class CoreState {
         log.append(slice);
     }
 
-    /// Replaces the whole log by a snapshot. Until the snapshot is on disk, committed entries stay
-    /// there.
+    /// Replaces the whole log with a snapshot. Committed entries stay on disk until the snapshot is
+    /// durable.
     void install(SnapshotMetadata snapshot) {
-        check(snapshot.last().index() > commit, "a snapshot never takes a member back (§7)");
+        check(snapshot.last().index() > commit, "a snapshot never rolls a member back (§7)");
         var superseded = installation.begin(snapshot);
         if (superseded != null) {
             outbox.emit(new Effect.DiscardSnapshot(superseded));
@@ -255,20 +255,20 @@ final class CoreState {
 
     /// Removes the entries up to `index`, inclusive. A snapshot on disk contains them.
     void purge(long index) {
-        check(index <= commit, "only what is committed is purged");
+        check(index <= commit, "only committed entries are purged");
         log.purge(index);
         outbox.emit(new Effect.Purge(log.base()));
     }
 
     private void truncateAfter(long index) {
-        check(index >= commit, "committed entries stay (§5.4)");
+        check(index >= commit, "committed entries are never truncated (§5.4)");
         log.truncateAfter(index);
         durability.truncateAfter(index);
     }
 
     /// Increases the commit index. Never decreases it.
     boolean commit(long index) {
-        check(index <= log.lastIndex(), "only what is in the log is committed");
+        check(index <= log.lastIndex(), "only entries in the log are committed");
         if (index <= commit) {
             return false;
         }

@@ -4,10 +4,11 @@ import static io.balsa.raft.core.Check.check;
 
 import java.util.ArrayDeque;
 
-/// Which part of the log is on disk, while several writes may be in progress.
+/// Tracks which prefix of the log is durable while several writes may be in flight.
 ///
-/// Writes are identified by a number, not by their entries: an entry may be written, dropped and
-/// written again, and the end of the first write must not be taken for that of the second.
+/// Writes are identified by sequence number, not by their entries: an entry may be written,
+/// truncated and written again, and the completion of the first write must not be mistaken for that
+/// of the second.
 final class Durability {
     private final ArrayDeque<Write> inProgress = new ArrayDeque<>();
     private long lastSequence;
@@ -19,7 +20,7 @@ final class Durability {
         this.index = index;
     }
 
-    /// The present log is on disk up to this index.
+    /// The current log is durable up to this index.
     long index() {
         return index;
     }
@@ -28,21 +29,21 @@ final class Durability {
         return ballot;
     }
 
-    /// A write of the present state begins. Returns its number.
+    /// Registers a write of the current state, and returns its sequence number.
     long begin(Ballot ballot, long lastIndex) {
         inProgress.add(new Write(++lastSequence, ballot, lastIndex));
         return lastSequence;
     }
 
-    /// The log was shortened. Entries after `lastIndex`, on disk or being written, are no longer
-    /// part of it.
+    /// The log was truncated: entries after `lastIndex`, durable or in flight, are no longer part
+    /// of it.
     void truncateAfter(long lastIndex) {
         index = Math.min(index, lastIndex);
         inProgress.forEach(write -> write.lastIndex = Math.min(write.lastIndex, lastIndex));
     }
 
     void onPersisted(long sequence) {
-        check(sequence <= lastSequence, "only what was begun is completed");
+        check(sequence <= lastSequence, "only a write that was started can complete");
         while (!inProgress.isEmpty() && inProgress.getFirst().sequence <= sequence) {
             var write = inProgress.removeFirst();
             index = Math.max(index, write.lastIndex);

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What the core wants done. `raft-node` carries out effects in the given order.
+/// An output of the core. `raft-node` executes effects in the given order. @189x
 public sealed interface Effect {
     /// Write the ballot and then the entries durably, after all earlier writes. Then send `then`
     /// and report [Event.Persisted]. Messages that must wait for the disk are nested here, so they
@@ -29,13 +29,13 @@ public sealed interface Effect {
         }
     }
 
-    /// Keep the log up to `entries.previous()`, drop everything after it, and append `entries`.
-    /// `raft-node` has their payloads: they came with the events since the last call of
-    /// [Raft#effects], or earlier effects name them.
+    /// Keep the log up to `entries.previous()`, truncate the rest, and append `entries`.
+    /// `raft-node` holds their payloads: they arrived with the events since the last call of
+    /// [Raft#effects], or earlier effects describe them.
     record LogChange(LogSlice entries) {}
 
-    /// Send this without waiting for the disk. The entries of an [Message.AppendEntries] are those
-    /// that the log has now.
+    /// Send this without waiting for the disk. The entries of a [Message.AppendEntries] are taken
+    /// from the current log.
     record Send(MemberId to, Message message) implements Effect {}
 
     /// Everything up to `index` is committed: apply it. These entries are on this member's disk.
@@ -48,23 +48,23 @@ public sealed interface Effect {
     /// A received snapshot is not needed: delete it.
     record DiscardSnapshot(SnapshotMetadata snapshot) implements Effect {}
 
-    /// `to` needs purged entries: send it the newest snapshot, unless one is being sent already.
-    /// This ends with the follower's answer, with [Event.SnapshotFailed], or with [CancelSnapshot].
+    /// `to` needs purged entries: send it the latest snapshot, unless a transfer is already in
+    /// progress. The transfer ends with the follower's response, [Event.SnapshotFailed] or
+    /// [CancelSnapshot].
     ///
-    /// @param term the term of this member, which leads
+    /// @param term this leader's term
     record SendSnapshot(MemberId to, long term) implements Effect {}
 
     /// Stop sending a snapshot to `to`.
     record CancelSnapshot(MemberId to) implements Effect {}
 
-    /// Entries up to `through`, inclusive, are not needed any more. A snapshot on disk contains
-    /// them.
+    /// Entries up to `through`, inclusive, are covered by a durable snapshot and can be deleted.
     record Purge(EntryId through) implements Effect {}
 
     /// A membership change is complete: `membership`, in entry `id`, is committed.
     record ChangeDone(long change, EntryId id, Membership membership) implements Effect {}
 
-    /// A membership change was not begun, or another leader continues it.
+    /// A membership change was not started, or is left to the next leader.
     record RejectChange(long change, ChangeRejection reason) implements Effect {}
 
     /// The transfer succeeded: another member leads.
@@ -80,14 +80,14 @@ public sealed interface Effect {
     /// @param found the last entry of its log now, as far as known
     record ReportRevert(MemberId member, long acknowledged, EntryId found) implements Effect {}
 
-    /// [Event.RevertAllowed] is in effect on this member as long as it leads; [Event.VouchedFor] is
-    /// in effect for good.
+    /// [Event.RevertAllowed] is in effect on this member for as long as it leads;
+    /// [Event.VouchedFor] is permanent.
     record RevertNoted(long change) implements Effect {}
 
     /// The commands of a proposal are in the log: the first is `first`, and the others follow it.
     record Accept(long proposal, EntryId first) implements Effect {}
 
-    /// The entry `id` is the first one of a new leader. It has no payload.
+    /// The entry `id` is a new leader's no-op entry. It has no payload.
     record Blank(EntryId id) implements Effect {}
 
     /// The entry `id` contains this membership.
@@ -99,9 +99,9 @@ public sealed interface Effect {
     /// The commands of a proposal are not in the log and never will be.
     record Reject(long proposal, Rejection reason) implements Effect {}
 
-    /// A read may be answered when everything up to `index` is applied.
+    /// A read may be served once everything up to `index` is applied.
     record ReadAt(long read, long index) implements Effect {}
 
-    /// A read cannot be made linearizable now. It may be repeated.
+    /// A read cannot be made linearizable now. It can be retried.
     record RejectRead(long read, Rejection reason) implements Effect {}
 }

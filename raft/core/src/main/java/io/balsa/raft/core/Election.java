@@ -29,9 +29,9 @@ final class Election {
         }
     }
 
-    /// There has been no leader for long. Members that may not campaign send the same question,
-    /// because they may have been removed, and others can tell them. This is the only way for
-    /// learners to find out. They do not go on to an election.
+    /// The election timeout has expired. Members that may not campaign also send a pre-vote
+    /// request, because they may have been removed and the response tells them; learners have no
+    /// other way to find out. They never proceed to an election.
     private void onElectionTimeout() {
         if (state.campaignPolicy().campaignsAutomatically()) {
             campaign();
@@ -48,7 +48,7 @@ final class Election {
         }
     }
 
-    /// Asks the others for pre-votes.
+    /// Requests pre-votes from the other voters.
     private void campaign() {
         var retryAt = state.now() + state.campaignPolicy().electionTimeout();
         var candidateState = new CandidateState(true, retryAt);
@@ -65,8 +65,8 @@ final class Election {
         return new Message.RequestPreVote(state.term() + 1, state.log().lastEntry());
     }
 
-    /// Somebody asks this member to campaign now. It does, if it may lead and is not leading
-    /// already. With lease reads, it refuses while it is loyal to a leader.
+    /// Campaigns on request, if this member is eligible and not already the leader. With lease
+    /// reads, the request is ignored while it has a live leader.
     void onRequested(boolean preVote) {
         if (!mayCampaign() || (state.config().options().hasLease() && hasLiveLeader())) {
             return;
@@ -78,7 +78,7 @@ final class Election {
         }
     }
 
-    /// The leader asks this member to take over, so no pre-votes are needed (Raft thesis §3.10).
+    /// Handles TimeoutNow: a leadership transfer skips the pre-vote (Raft thesis §3.10).
     void takeOver() {
         if (mayCampaign()) {
             startElection(true);
@@ -106,7 +106,7 @@ final class Election {
         }
     }
 
-    /// A candidate's own vote counts only when it is on disk, like every other vote.
+    /// A candidate's own vote, like any other, counts only once it is durable.
     void onPersisted() {
         if (state.roleState() instanceof CandidateState candidateState
                 && !candidateState.isPreVote()
@@ -129,8 +129,8 @@ final class Election {
                                 term, granted, state.ballot().unproven(), state.log().lastEntry()));
     }
 
-    /// Only a candidate enters the later term in an answer. A learner that did would carry the term
-    /// to the leader and depose it.
+    /// Only a candidate adopts a higher term from a response. A learner that did would propagate
+    /// the term to the leader and depose it.
     void onPreVote(MemberId voter, Message.PreVote response) {
         if (!(state.roleState() instanceof CandidateState candidateState)) {
             return;
@@ -172,8 +172,8 @@ final class Election {
         sendVote(candidate, granted, request.unprovenId());
     }
 
-    /// An unproven candidate may have had this member's vote in this term before it forgot, with
-    /// another log. So it gets no second one.
+    /// An unproven candidate may have received this member's vote in this term, with a different
+    /// log, before it lost its state. So it is not granted the vote a second time.
     private boolean canVoteFor(MemberId candidate, long unprovenId) {
         return unprovenId == Message.NO_UNPROVEN_ID
                 ? state.ballot().canVoteFor(candidate)
@@ -222,24 +222,24 @@ final class Election {
         }
     }
 
-    /// Is a log that ends with `lastEntry` at least as complete as this one (§5.4.1)? If this one
-    /// was damaged, it counts as it was before.
+    /// Whether a log that ends with `lastEntry` is at least as up to date as this one (§5.4.1). If
+    /// this log was corrupted, its last entry before the corruption counts.
     private boolean isUpToDate(EntryId lastEntry) {
         var lost = state.ballot().lost();
         return lastEntry.compareTo(state.log().lastEntry()) >= 0
                 && (lost == null || lastEntry.compareTo(lost) >= 0);
     }
 
-    /// Does this term have another leader? A vote would be useless then. And it would be harmful if
-    /// the leader's voters had lost their disks, and with them their votes.
+    /// Whether this term already has another leader. A vote would then be useless, and unsafe if
+    /// the leader's voters had lost their disks, and their votes with them.
     private boolean hasAnotherLeader(MemberId candidate) {
         return state.roleState() instanceof FollowerState followerState
                 && followerState.leader() != null
                 && !followerState.leader().equals(candidate);
     }
 
-    /// This member learns that it was removed. It never campaigns again, and its open questions are
-    /// not answered any more. A leader finds out when the entry that removes it is committed.
+    /// This member learns that it was removed. It never campaigns again, and rejects its pending
+    /// reads. A leader finds out when the entry that removes it is committed.
     void onRemoved() {
         switch (state.roleState()) {
             case LeaderState _ -> {}
@@ -260,8 +260,8 @@ final class Election {
         return state.roleState().hasLiveLeader(state.now());
     }
 
-    /// Must a member enter the later term of this message? Not for a pre-vote, because its sender
-    /// has not entered that term yet; and not for a request for votes before the check of loyalty.
+    /// Whether a higher term in this message must be adopted. Not for a pre-vote, whose sender has
+    /// not entered that term yet, nor for a vote request before the leader stickiness check.
     static boolean advancesTerm(Message message) {
         return switch (message) {
             case Message.RequestPreVote _,
@@ -287,14 +287,13 @@ final class Election {
         };
     }
 
-    /// Another member has a later term. This member enters it as a follower (Figure 2, "all
-    /// servers").
+    /// Adopts a higher term and becomes a follower (Figure 2, "all servers").
     void observeTerm(long term) {
         state.vote(term, null);
         stepDown();
     }
 
-    /// Gives up the present role, and waits for a leader.
+    /// Leaves the current role, and waits for a leader.
     void stepDown() {
         state.become(
                 state.roleState() instanceof FollowerState followerState

@@ -11,7 +11,7 @@ public record EntryId(long term, long index) implements Comparable<EntryId> {
 
     public EntryId {
         if (term < 0 || index < 0) {
-            throw new IllegalArgumentException("no entry is called " + term + "/" + index);
+            throw new IllegalArgumentException("invalid entry id " + term + "/" + index);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.core;
 
-/// Which followers a leader can count on. It detects those that lost acknowledged entries, and
-/// isolates them until an operator accepts them again. It brings unproven ones up to date, and then
-/// tells them that they are proven. [OwnLogTrust] is the member's side.
+/// Decides which followers count towards a leader's quorum. It isolates followers that lost
+/// acknowledged entries until an operator readmits them. It catches up unproven followers, and then
+/// notifies them that they are proven. [OwnLogTrust] is the follower's side.
 final class FollowerLogTrust {
     private final CoreState state;
     private final Followers followers;
@@ -14,10 +14,9 @@ final class FollowerLogTrust {
 
     // ---- Unproven followers ----
 
-    /// Ends the unproven state of a follower that has everything that was committed when it was
-    /// first heard, after a quorum has confirmed that this member still led then. Repeats the
-    /// message with heartbeats. Returns whether the follower should be asked at once for a new
-    /// answer.
+    /// Sends [Message.Proven] to a follower that holds everything that was committed at its first
+    /// response, once a quorum has confirmed that this member was still the leader then. Resends it
+    /// with each heartbeat. Returns whether to send a heartbeat now to get a fresh response.
     boolean prove(MemberId member, Progress follower, boolean withHeartbeat) {
         var unproven = follower.unproven();
         if (!unproven.hasCaughtUp() || !unproven.isConfirmedBy(followers.stampOfQuorum())) {
@@ -32,8 +31,9 @@ final class FollowerLogTrust {
 
     // ---- Isolated followers ----
 
-    /// The follower has lost entries that it had acknowledged. It is isolated, unless an operator
-    /// has accepted that, or the follower knows it: then it votes for nobody who lacks what it had.
+    /// The follower has lost entries that it had acknowledged. It is isolated unless an operator
+    /// has allowed the revert, or the follower is aware of the loss: then it votes for no candidate
+    /// that lacks what it had.
     void onReverted(MemberId member, Progress follower, Message.Conflict response) {
         if (response.repairing() || state.allowedReverts().remove(member)) {
             follower.readmit(state.log().lastIndex() + 1);
@@ -49,8 +49,7 @@ final class FollowerLogTrust {
         remind(member);
     }
 
-    /// Tells an isolated member that it is isolated. It may have been restarted, or may not have
-    /// heard it.
+    /// Resends the isolation notice: the member may have restarted or missed it.
     void remind(MemberId member) {
         state.outbox().send(member, new Message.Isolate(state.term()));
     }
@@ -70,8 +69,8 @@ final class FollowerLogTrust {
         }
     }
 
-    /// An operator accepts a member again, now or when it next turns out to have lost entries; or
-    /// takes that back.
+    /// An operator allows a member to rejoin, now or when it is next found to have lost entries; or
+    /// revokes that.
     void onRevertAllowed(Event.RevertAllowed event) {
         var member = event.member();
         var follower = followers.of(member);
@@ -95,42 +94,43 @@ final class FollowerLogTrust {
         state.outbox().send(member, new Message.Readmit(state.term()));
     }
 
-    /// What a leader knows about one unproven follower. Its answers count for no quorum until the
+    /// A leader's state for one unproven follower. Its responses count towards no quorum until the
     /// leader has sent it everything that is committed.
     ///
-    /// The leader itself may have been replaced, and may not know what a later leader committed
-    /// together with this follower before it forgot. So a quorum must have confirmed the leader
-    /// after the follower came back.
+    /// The leader may itself be deposed, and unaware of what a later leader committed with this
+    /// follower before the follower lost its data. So a quorum must confirm the leader after the
+    /// follower came back.
     static final class Unproven {
-        /// The number that the follower has chosen for this. Another number means that the follower
-        /// was restarted. Late answers still contain it after the end.
+        /// The follower's `unprovenId`. A different one means that the follower has restarted. Late
+        /// responses still carry it after the follower is proven.
         private long id = Message.NO_UNPROVEN_ID;
 
         private boolean isProven = true;
 
-        /// The stamp of the last message before its first answer, and the index up to which it must
-        /// have the log.
+        /// The stamp of the last message sent before its first response, and the index that it must
+        /// reach.
         private long sinceStamp;
 
         private long needed;
 
-        /// The acknowledged index since it forgot. Earlier acknowledgements do not count.
+        /// The highest index acknowledged since the data loss. Earlier acknowledgements do not
+        /// count.
         private long held;
 
         private boolean isRoundWanted;
         private boolean isNotified;
 
-        /// May the follower have lost something, as far as is known now?
+        /// Whether the follower is currently known to be unproven.
         boolean isActive() {
             return !isProven;
         }
 
-        /// The follower has answered. Returns false if the answer was sent before the follower
-        /// forgot, and must be ignored.
+        /// Processes a response. Returns false if it predates the follower's data loss and must be
+        /// ignored.
         ///
-        /// @param sentStamp the stamp of the last message to it
-        /// @param needed everything that is committed, this leader's first entry, and everything
-        ///   that the follower has acknowledged to this leader
+        /// @param sentStamp the stamp of the last message sent to the follower
+        /// @param needed covers everything that is committed, this leader's first entry, and
+        ///   everything that the follower has acknowledged to this leader
         boolean onResponse(Message.Acknowledgement response, long sentStamp, long needed) {
             if (response.unprovenId() == id) {
                 held = Math.max(held, response.matched());
@@ -146,7 +146,7 @@ final class FollowerLogTrust {
             return true;
         }
 
-        /// An answer to a snapshot has no stamp. It only confirms committed entries, which the
+        /// A response to a snapshot has no stamp. It only confirms committed entries, which the
         /// follower has once it is proven.
         private boolean isFromEarlierIncarnation(Message.Acknowledgement response) {
             var isSnapshotResponse = response.stamp() == Message.NO_STAMP;
@@ -164,36 +164,36 @@ final class FollowerLogTrust {
             isNotified = false;
         }
 
-        /// Does the follower have everything that it may have forgotten, if this leader still
-        /// leads?
+        /// Whether the follower has everything that it may have lost, provided that this member is
+        /// still the leader.
         boolean hasCaughtUp() {
             return isActive() && held >= needed;
         }
 
-        /// Has a quorum answered a message with this stamp, and so confirmed the leader?
+        /// Whether the stamp that a quorum has acknowledged is recent enough to confirm the leader.
         boolean isConfirmedBy(long quorumStamp) {
             return quorumStamp > sinceStamp;
         }
 
-        /// Is a round of heartbeats needed to confirm the leader? Returns true once.
+        /// Whether a round of heartbeats is needed to confirm the leader. Returns true once.
         boolean takeRound() {
             var isWanted = isRoundWanted;
             isRoundWanted = false;
             return isWanted;
         }
 
-        /// The message that tells the follower that it is proven.
+        /// The message that notifies the follower that it is proven.
         Message.Proven provenMessage(long term) {
             isNotified = true;
             return new Message.Proven(term, id);
         }
 
-        /// Was the follower told that it is proven?
+        /// Whether the follower was notified that it is proven.
         boolean isNotified() {
             return isNotified;
         }
 
-        /// The follower is isolated. If it comes back, it starts as unproven again.
+        /// The follower is isolated. If it rejoins, it starts as unproven again.
         void forget() {
             id = Message.NO_UNPROVEN_ID;
             isProven = true;

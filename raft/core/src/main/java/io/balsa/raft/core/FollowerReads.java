@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Linearizable reads on a follower: asks the leader for the index that they must see (Raft thesis
-/// §6.4). All reads of one kind in one batch of events share a question. A question without an
-/// answer is repeated with the same number, so that a slow answer still counts.
+/// Linearizable reads on a follower: requests the read index from the leader (Raft thesis §6.4).
+/// All reads of one kind in a batch of events share one request. A request without a response is
+/// retried with the same id, so that a slow response still counts.
 final class FollowerReads {
     private final CoreState state;
     private final MemberId leader;
@@ -19,20 +19,19 @@ final class FollowerReads {
         this.leader = leader;
     }
 
-    /// @param lease may the leader's lease confirm it?
+    /// @param lease whether the leader's lease may confirm it
     void add(long read, boolean lease) {
         (lease ? byLease : byQuorum).collected.add(read);
     }
 
-    /// Sends the collected questions, and repeats those without an answer for long.
+    /// Sends requests for the collected reads, and retries those that have timed out.
     void flush() {
         byQuorum.flush();
         byLease.flush();
     }
 
-    /// An answer also serves earlier questions, because its index includes everything that was
-    /// committed since. But an answer that a lease has confirmed does not serve reads that need a
-    /// quorum.
+    /// A response also completes earlier requests, because its index covers everything committed
+    /// since. But a response confirmed by a lease does not complete reads that need a quorum.
     void onResponse(long requestId, long index) {
         if (byQuorum.inFlight.containsKey(requestId)) {
             byQuorum.complete(requestId, index);
@@ -80,7 +79,7 @@ final class FollowerReads {
             state.outbox().send(leader, message);
         }
 
-        /// Answers everything that was asked up to `question`.
+        /// Completes all requests up to `requestId`.
         void complete(long requestId, long index) {
             var completed = inFlight.headMap(requestId + 1);
             completed

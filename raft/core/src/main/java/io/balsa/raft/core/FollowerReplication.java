@@ -72,8 +72,8 @@ final class FollowerReplication {
         }
     }
 
-    /// Is the message already answered? It is if its sender no longer leads, or if this member is
-    /// isolated.
+    /// Rejects the message if its sender is a stale leader, or if this member is isolated. Returns
+    /// whether it did.
     private boolean rejects(MemberId leader, Message message) {
         if (message.term() < state.term()) {
             notifyStaleLeader(leader);
@@ -87,9 +87,9 @@ final class FollowerReplication {
         return false;
     }
 
-    /// Tells a leader of an earlier term that it was replaced. The answer contains no stamp of it:
-    /// it may lead again after a restart that set its clock back, and the old stamp would then
-    /// confirm it for too long.
+    /// Notifies a leader of an earlier term that it was deposed. The response does not echo its
+    /// stamp: it may lead again after a restart that set its clock back, and the old stamp would
+    /// then confirm it for too long.
     private void notifyStaleLeader(MemberId formerLeader) {
         state.outbox()
                 .send(
@@ -113,8 +113,7 @@ final class FollowerReplication {
         return followerState;
     }
 
-    /// Entries that the leader has committed are committed here too, as far as both logs are known
-    /// to agree.
+    /// Advances the commit index to the leader's, as far as the logs are known to match.
     void learnCommit(FollowerState followerState, long leaderCommit) {
         state.commit(Math.min(leaderCommit, followerState.matched()));
     }

@@ -2,9 +2,9 @@ package io.balsa.raft.core;
 
 import org.jspecify.annotations.Nullable;
 
-/// A follower, which obeys a leader or waits for one.
+/// A follower, with or without a known leader.
 final class FollowerState implements RoleState {
-    /// A `stickyUntil` that has always passed.
+    /// A `stickyUntil` that is always in the past.
     static final long NOT_STICKY = Long.MIN_VALUE;
 
     private final @Nullable MemberId leader;
@@ -24,7 +24,7 @@ final class FollowerState implements RoleState {
     }
 
     /// Waits for a leader, and campaigns if there is none by `campaignAt`. Until `stickyUntil`, the
-    /// member is loyal to a leader of an earlier term or run.
+    /// member assumes that a leader of an earlier term, or from before its restart, is still alive.
     static FollowerState leaderless(long campaignAt, long stickyUntil) {
         var waiting = new FollowerState(null, null);
         waiting.campaignAt = campaignAt;
@@ -56,14 +56,15 @@ final class FollowerState implements RoleState {
         matched = Math.max(matched, index);
     }
 
-    /// The leader has sent a message.
+    /// Resets the election timer after a message from the leader.
     void onLeaderContact(CoreState state) {
         state.recordLeaderContact(state.now());
         stickyUntil = state.now() + state.timing().electionMinNanos();
         campaignAt = state.now() + state.campaignPolicy().electionTimeout();
     }
 
-    /// A member that has recently heard its leader grants no votes to others (Raft thesis §4.2.3).
+    /// Leader stickiness: a member that has recently heard from its leader grants no votes to
+    /// others (Raft thesis §4.2.3).
     @Override
     public boolean hasLiveLeader(long now) {
         return now < stickyUntil;

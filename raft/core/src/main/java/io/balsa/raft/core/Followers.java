@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
-/// The members to which a leader replicates its log, with its [Progress] for each, and what a
-/// quorum of them has reached.
+/// The members to which a leader replicates its log, the [Progress] of each, and the quorum
+/// computations over them.
 ///
-/// These are the members of the latest membership, and removed ones until they know that they were
-/// removed, so that they stop campaigning.
+/// These are the members of the latest membership, plus removed members until they learn of their
+/// removal, so that they stop campaigning.
 final class Followers {
     private final CoreState state;
     private final SortedMap<MemberId, Progress> progress = new TreeMap<>();
@@ -51,7 +51,7 @@ final class Followers {
         }
     }
 
-    /// Drops removed members that know of their removal, or had enough time to learn it.
+    /// Drops removed members that have learned of their removal, or have had enough time to.
     ///
     /// @param stamp the stamp of the next messages
     void dropRemoved(long stamp) {
@@ -77,7 +77,7 @@ final class Followers {
         }
     }
 
-    /// Is `member` a removed member that does not know it yet?
+    /// Whether `member` was removed and does not know it yet.
     boolean isLeaving(MemberId member) {
         return leaving.containsKey(member);
     }
@@ -94,7 +94,8 @@ final class Followers {
         return progress.get(member);
     }
 
-    /// The progress of `member`, if its answer to a message with this stamp counts; otherwise null.
+    /// The progress of `member` if its response to a message with this stamp counts; otherwise
+    /// null.
     @Nullable Progress ofCurrent(MemberId member, long stamp) {
         var follower = progress.get(member);
         return follower != null && follower.accepts(stamp) ? follower : null;
@@ -111,13 +112,13 @@ final class Followers {
                 : null;
     }
 
-    /// Is a snapshot being sent to any member? It will need the entries after the snapshot next.
+    /// Whether a snapshot is being sent to any member, which will need the entries after it next.
     boolean awaitSnapshot() {
         return progress.values().stream()
                 .anyMatch(follower -> follower.awaitsSnapshot() && follower.canWrite());
     }
 
-    /// Could a quorum still write if this member did not lead?
+    /// Whether a quorum could still write without this member.
     boolean canWrite() {
         var writing = new TreeSet<MemberId>();
         progress.forEach((member, follower) -> {
@@ -128,8 +129,8 @@ final class Followers {
         return state.membership().isQuorum(writing);
     }
 
-    /// Are this member and that follower a quorum, and does the follower get entries? One that is
-    /// isolated or was unreachable does not.
+    /// Whether this member and that follower form a quorum, and the follower is replicating. An
+    /// isolated or unreachable follower is not.
     boolean isQuorumWith(MemberId member) {
         var follower = progress.get(member);
         return follower != null
@@ -175,7 +176,8 @@ final class Followers {
                 0);
     }
 
-    /// The latest stamp that a quorum has answered. This member still led when it was sent.
+    /// The latest stamp that a quorum has acknowledged. This member was still the leader when it
+    /// was sent.
     long stampOfQuorum() {
         return reachedByQuorum(
                 member -> {
@@ -185,7 +187,7 @@ final class Followers {
                 Message.NO_STAMP);
     }
 
-    /// The latest time at which a quorum was heard, or began to follow.
+    /// The latest time at which a quorum had responded, or had become followers of this leader.
     long quorumHeardAt() {
         return reachedByQuorum(
                 member -> {
@@ -222,27 +224,27 @@ final class Followers {
         return follower == null ? state.ballot().unproven() : follower.isUnproven();
     }
 
-    /// Could `member` lead: does it answer, and does its disk accept writes?
+    /// Whether `member` could lead: it is responsive, and its disk accepts writes.
     boolean isHealthy(MemberId member) {
         var follower = progress.get(member);
         return follower != null && isRecentlyActive(member) && follower.canWrite();
     }
 
-    /// Has `member` answered anything that was sent within the last shortest election timeout?
+    /// Whether `member` has responded to a message sent within the last minimum election timeout.
     boolean isRecentlyActive(MemberId member) {
         var follower = progress.get(member);
         return follower != null
                 && follower.acknowledgedStamp() > state.now() - state.timing().electionMinNanos();
     }
 
-    /// A leader always hears itself.
+    /// A leader always acknowledges itself.
     private long ownStamp(MemberId member) {
         return member.equals(state.self()) ? Long.MAX_VALUE : Message.NO_STAMP;
     }
 
-    /// Tells a removed member that it was removed: it gets the log up to the entry that removes it,
-    /// until it knows that this entry is committed. This takes one election timeout at most,
-    /// because the member may be down.
+    /// Notifies a removed member of its removal: it is sent the log up to the entry that removes
+    /// it, until it knows that this entry is committed. The leader gives up after one election
+    /// timeout, because the member may be down.
     private static final class RemovalNotice {
         private static final long NOT_YET = Long.MAX_VALUE;
 
@@ -260,13 +262,14 @@ final class Followers {
             return removedAt;
         }
 
-        /// Does the member know, or is it time to give up? Messages stamped `stamp` go out next.
+        /// Whether the member knows of its removal, or the attempt has timed out. The next messages
+        /// carry `stamp`.
         boolean isDone(Progress follower, long stamp, CoreState state) {
             if (state.commit() < removedAt) {
                 return false;
             }
             if (notifiedStamp == NOT_YET) {
-                notifiedStamp = stamp; // All from here on say that it is committed.
+                notifiedStamp = stamp; // Later messages carry the commit.
                 giveUpAt = state.now() + state.timing().electionMaxNanos();
             }
             var knows =

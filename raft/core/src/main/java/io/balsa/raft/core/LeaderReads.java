@@ -4,32 +4,33 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 
-/// Linearizable reads on the leader. A read must see the commit index at the time of the request.
-/// It is answered when a quorum has confirmed that this member still led then (Raft thesis §6.4).
-/// One round of heartbeats confirms all waiting reads, and one round is in progress at a time.
+/// Linearizable reads on the leader (ReadIndex). A read must see the commit index at the time of
+/// the request. It is served once a quorum has confirmed that this member was still the leader then
+/// (Raft thesis §6.4). One round of heartbeats confirms all waiting reads, and at most one round is
+/// in flight.
 ///
-/// A follower's question confirms its own reads, because it was sent in this term after they began.
-/// Where the two members are a quorum, as among three voters, it needs no round
-/// (docs/decisions/0036).
+/// A follower's request itself confirms the leader for that follower's reads, because it was sent
+/// in this term after they began. Where the two members form a quorum, as with three voters, no
+/// round is needed (docs/decisions/0036).
 ///
-/// Reads by lease need no message. While a quorum is loyal, no other leader can have been elected,
-/// so nobody can have committed anything that this leader does not know (Raft thesis §6.4.1).
-/// docs/internals/lease-reads.md has the proof and its conditions.
+/// Lease reads need no messages. While leader stickiness holds on a quorum, no other leader can
+/// have been elected, so nothing can have been committed that this leader does not know of (Raft
+/// thesis §6.4.1). docs/internals/lease-reads.md has the proof and its assumptions.
 final class LeaderReads {
     static final int WAITING_MAX = 65_536;
 
     private final CoreState state;
     private final LeaderState leaderState;
 
-    /// Reads that came before this leader's first entry was committed. Until then, it may not know
-    /// what earlier leaders committed.
+    /// Reads that arrived before this leader's first entry was committed. Until then, it may not
+    /// know what earlier leaders committed.
     private final ArrayDeque<ReadRequest> early = new ArrayDeque<>();
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private long roundStamp = Long.MIN_VALUE;
     private long confirmedStamp = Long.MIN_VALUE;
 
-    /// A read of this member, or of the follower `asker`.
+    /// A local read, or one of the follower `requester`.
     private record ReadRequest(long read, @Nullable MemberId requester) {}
 
     private record Waiting(ReadRequest request, long index, long stamp) {}
@@ -39,7 +40,7 @@ final class LeaderReads {
         this.leaderState = leaderState;
     }
 
-    /// A follower asks for the index that its reads must see.
+    /// Handles a follower's request for the read index.
     void onRequest(MemberId requester, Message.RequestReadIndex request) {
         if (request.proven()
                 && leaderState.hasCommittedInTerm()
@@ -50,16 +51,16 @@ final class LeaderReads {
         }
     }
 
-    /// Accepts a read of this member, or of the follower `asker`.
+    /// Accepts a local read, or one of the follower `requester`.
     ///
-    /// @param lease may this leader's lease confirm it?
+    /// @param lease whether this leader's lease may confirm it
     void add(long read, boolean lease, @Nullable MemberId requester) {
         var request = new ReadRequest(read, requester);
         if (lease && holdsLease()) {
             complete(request, state.commit());
         } else if (early.size() + waiting.size() < WAITING_MAX) {
             early.add(request);
-        } else if (requester == null) { // A follower asks again.
+        } else if (requester == null) { // A follower retries instead.
             reject(read, new Rejection.TooManyReads(WAITING_MAX));
         }
     }
@@ -71,9 +72,9 @@ final class LeaderReads {
                 && state.now() < leaseEnd();
     }
 
-    /// The members of a quorum are loyal for the shortest election timeout after they received the
-    /// messages that they have answered. They received them after they were sent, but their clocks
-    /// may be faster than this one.
+    /// The members of a quorum grant no votes for the minimum election timeout after receiving the
+    /// messages that they acknowledged. They received them after they were sent, but their clocks
+    /// may run faster than this one.
     private long leaseEnd() {
         var heard = leaderState.quorumSentAt();
         var drift = state.config().options().clockDriftMax();
@@ -82,7 +83,7 @@ final class LeaderReads {
                 : heard + (long) (state.timing().electionMinNanos() / (1 + drift));
     }
 
-    /// Answers the reads that a quorum has confirmed.
+    /// Completes the reads that a quorum has confirmed.
     void confirm() {
         if (leaderState.hasCommittedInTerm()) {
             while (!early.isEmpty()) {
@@ -111,8 +112,8 @@ final class LeaderReads {
         }
     }
 
-    /// Are heartbeats with `stamp` needed for reads? A finished round has confirmed all reads that
-    /// it was for, so later ones need another round.
+    /// Whether reads need heartbeats with `stamp`. A completed round has confirmed all reads that
+    /// it was started for, so later ones need another round.
     boolean beginRound(long stamp) {
         if (waiting.isEmpty() || confirmedStamp < roundStamp) {
             return false;
@@ -121,7 +122,7 @@ final class LeaderReads {
         return true;
     }
 
-    /// This member stops leading, so it refuses all reads.
+    /// Rejects all reads, because this member steps down.
     void rejectAll() {
         early.forEach(this::reject);
         waiting.forEach(read -> reject(read.request()));

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;
 
-/// A leader, which replicates the log, commits entries, and keeps followers loyal (§5.3, §5.4).
+/// A leader: replicates the log, commits entries and sends heartbeats (§5.3, §5.4).
 final class LeaderState implements RoleState {
     private final CoreState state;
     private final Followers followers;
@@ -26,7 +26,7 @@ final class LeaderState implements RoleState {
     /// are equal.
     private long stampLead;
 
-    /// Begins with a blank entry, which commits the entries of earlier leaders (§5.4.2, §8).
+    /// Appends a no-op entry, which commits the entries of earlier leaders (§5.4.2, §8).
     LeaderState(CoreState state) {
         this.state = state;
         stamp = state.now();
@@ -42,7 +42,7 @@ final class LeaderState implements RoleState {
         heartbeatAt = state.now();
     }
 
-    // ---- Messages of followers ----
+    // ---- Messages from followers ----
 
     void onMessage(MemberId from, Message message) {
         switch (message) {
@@ -51,7 +51,7 @@ final class LeaderState implements RoleState {
             case Message.HeartbeatResponse response -> onHeartbeatResponse(from, response);
             case Message.Isolated notice -> logTrust.onIsolated(from, notice);
             case Message.RequestReadIndex request -> reads.onRequest(from, request);
-            default -> {} // Meant for a candidate or a follower: late, and of no use now.
+            default -> {} // A stale message for a candidate or follower.
         }
     }
 
@@ -76,8 +76,8 @@ final class LeaderState implements RoleState {
         }
     }
 
-    /// The last index at which a log that ends with `hint` can agree with this one. For purged
-    /// entries, only a snapshot can tell.
+    /// The last index at which a log that ends with `hint` can match this one. Below the purge
+    /// point, a snapshot is needed.
     private long lastAgreeing(EntryId hint) {
         return hint.index() < state.log().base().index()
                 ? hint.index()
@@ -131,8 +131,8 @@ final class LeaderState implements RoleState {
         state.outbox().emit(new Effect.Accept(proposed.proposal(), first));
     }
 
-    /// Why these proposals cannot be accepted; null if they can. Entries that a quorum has, but
-    /// this leader's own disk does not, still count as uncommitted, because they are in memory.
+    /// Why these proposals are rejected; null if they are accepted. Entries that a quorum has but
+    /// this leader's own disk does not still count as uncommitted, because they are held in memory.
     private @Nullable Rejection rejection(Event.Proposed proposed) {
         var limits = state.config().limits();
         var settled = Math.min(state.commit(), state.durability().index());
@@ -180,13 +180,14 @@ final class LeaderState implements RoleState {
 
     // ---- Contact with a quorum ----
 
-    /// The latest stamp that a quorum has answered. This member still led when it was sent.
+    /// The latest stamp that a quorum has acknowledged. This member was still the leader when it
+    /// was sent.
     long quorumStamp() {
         return followers.stampOfQuorum();
     }
 
-    /// The earliest time at which the messages were sent that a quorum has answered;
-    /// [Long#MAX_VALUE] if this member is a quorum by itself.
+    /// The earliest time at which the messages acknowledged by a quorum can have been sent;
+    /// [Long#MAX_VALUE] if this member alone is a quorum.
     long quorumSentAt() {
         var acknowledged = quorumStamp();
         return acknowledged == Long.MAX_VALUE || acknowledged == Message.NO_STAMP
@@ -194,8 +195,8 @@ final class LeaderState implements RoleState {
                 : acknowledged - stampLead;
     }
 
-    /// A leader that no quorum answers must step down. Otherwise it would prevent the election of
-    /// one that is heard (Raft thesis §6.2).
+    /// Check-quorum: a leader without responses from a quorum must step down. Otherwise its
+    /// heartbeats would prevent the election of a reachable one (Raft thesis §6.2).
     private boolean hasLostQuorum() {
         return state.now() > quorumDeadline();
     }
@@ -210,7 +211,7 @@ final class LeaderState implements RoleState {
         isHeartbeatWanted = true;
     }
 
-    /// Is it time for a heartbeat, whether requested or regular?
+    /// Whether a requested or periodic heartbeat is due.
     private boolean isHeartbeatDue() {
         return isHeartbeatWanted || (state.switches().heartbeat() && state.now() >= heartbeatAt);
     }
@@ -237,9 +238,9 @@ final class LeaderState implements RoleState {
         return transfer;
     }
 
-    /// May there be a later leader already, although followers still answer this one? Once it has
-    /// asked another member to take over, nobody is loyal to it any more, so no lease is valid for
-    /// the rest of the term.
+    /// Whether a later leader may exist although followers still respond to this one. A transfer
+    /// bypasses leader stickiness, so once TimeoutNow is sent, no lease is valid for the rest of
+    /// the term.
     boolean mayHaveTransferred() {
         return transfer.hasSentTimeoutNow();
     }
@@ -250,13 +251,13 @@ final class LeaderState implements RoleState {
         transfer.passTime();
     }
 
-    /// Must this member stop leading? It must if no quorum hears it, if it was removed, or if
-    /// others can write and it cannot.
+    /// Whether this leader must step down: it has lost its quorum, was removed, or cannot write
+    /// while others can.
     boolean mustStepDown() {
         return hasLostQuorum() || transfer.isOverdue();
     }
 
-    /// A new stamp. An answer to it proves that this member leads now.
+    /// The next stamp. A response that carries it proves that this member is the leader now.
     long nextStamp() {
         return stamp + 1;
     }

@@ -5,12 +5,11 @@ import static java.util.Comparator.reverseOrder;
 
 import org.jspecify.annotations.Nullable;
 
-/// Leadership transfer on the leader (Raft thesis §3.10). It refuses proposals, waits until the
-/// next leader has all entries, then asks it to start an election at once. If that takes too long,
-/// the leader continues.
+/// Leadership transfer on the leader (Raft thesis §3.10). It rejects proposals, waits until the
+/// target has all entries, then sends it TimeoutNow. If the transfer times out, the leader resumes.
 ///
-/// It refuses proposals only when the next leader is nearly up to date. Otherwise all writes would
-/// stop for nothing.
+/// Proposals are rejected only once the target has nearly caught up. Otherwise writes would stall
+/// needlessly.
 final class LeadershipTransfer {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -20,7 +19,7 @@ final class LeadershipTransfer {
 
     private @Nullable MemberId to;
 
-    /// The number of the transfer in progress; null if nobody waits for it.
+    /// The id of the transfer in progress; null if no caller is waiting for it.
     private @Nullable Long transfer;
 
     private long giveUpAt = NEVER;
@@ -29,7 +28,7 @@ final class LeadershipTransfer {
     private boolean isRetiring;
     private boolean holdsProposals;
 
-    /// The leader hands over because its disk accepts no writes, and those of a quorum do.
+    /// The leader is transferring because its disk is unwritable while a quorum can still write.
     private boolean isTransferringForDisk;
 
     LeadershipTransfer(CoreState state, Followers followers) {
@@ -38,18 +37,18 @@ final class LeadershipTransfer {
         term = state.term();
     }
 
-    /// The next leader; null if there is no transfer.
+    /// The transfer's target; null if there is no transfer.
     @Nullable MemberId to() {
         return to;
     }
 
-    /// The next leader while proposals are refused so that it can catch up; null while they are
+    /// The target while proposals are rejected so that it can catch up; null while they are
     /// accepted.
     @Nullable MemberId rejectsProposalsFor() {
         return holdsProposals ? to : null;
     }
 
-    /// May another member have been asked in this term to start an election at once?
+    /// Whether TimeoutNow may have been sent in this term.
     boolean hasSentTimeoutNow() {
         return hasSentTimeoutNow;
     }
@@ -74,7 +73,8 @@ final class LeadershipTransfer {
         }
     }
 
-    /// This leader is no longer a voter. It hands over, and steps down in any case.
+    /// This leader is no longer a voter. It transfers leadership, and steps down even if that
+    /// fails.
     void retire() {
         isRetiring = true;
         isTransferringForDisk = false;
@@ -84,7 +84,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /// The voter that answers and has the longest log; null if there is none.
+    /// The responsive voter with the longest log; null if there is none.
     private @Nullable MemberId mostUpToDate() {
         return state.membership().voterSets().getLast().stream()
                 .filter(voter -> followers.of(voter) != null)
@@ -100,8 +100,8 @@ final class LeadershipTransfer {
         return follower == null ? 0 : follower.matched();
     }
 
-    /// Votes must be written to disk. If a quorum needs this member's vote, and its disk accepts no
-    /// writes, the group would have no leader.
+    /// Votes must be persisted. If a quorum needs this member's vote and its disk is unwritable, a
+    /// transfer would leave the group without a leader.
     private boolean lacksWritableQuorum() {
         return !state.canWrite() && !followers.canWrite();
     }
@@ -118,8 +118,8 @@ final class LeadershipTransfer {
         holdsProposals = isTransferringForDisk || isNearlyCaughtUp(next);
     }
 
-    /// Could `member` lead, and does it have nearly all committed entries? Its distance from the
-    /// end of the log does not matter while many proposals are in progress.
+    /// Whether `member` is healthy and has nearly all committed entries. Its distance from the end
+    /// of the log is meaningless while many proposals are in flight.
     private boolean isNearlyCaughtUp(MemberId member) {
         var follower = followers.of(member);
         var lag = state.config().options().promotionLagEntriesMax();
@@ -129,7 +129,7 @@ final class LeadershipTransfer {
                 && followers.isHealthy(member);
     }
 
-    /// Gives up if the transfer takes too long, or is no longer possible.
+    /// Aborts the transfer if it has timed out or is no longer possible.
     void passTime() {
         transferIfUnwritable();
         if (to == null || isRetiring || isTransferringForDisk) {
@@ -147,10 +147,10 @@ final class LeadershipTransfer {
         }
     }
 
-    /// If this leader's disk accepts no writes, it hands over to a member that can write, and steps
-    /// down if nobody takes over in time. It does so only if a quorum can write. Otherwise nothing
-    /// would be gained, and reads would stop, because a new leader must write before it may answer
-    /// them.
+    /// If this leader's disk is unwritable, it transfers leadership to a member that can write, and
+    /// steps down if none takes over in time. It does so only if a quorum can write. Otherwise
+    /// nothing would be gained, and reads would stop, because a new leader must commit an entry
+    /// before it can serve them.
     private void transferIfUnwritable() {
         if (isRetiring) {
             return;
@@ -179,13 +179,13 @@ final class LeadershipTransfer {
         giveUpAt = NEVER;
     }
 
-    /// Should this member no longer lead, and has it waited long enough for another leader?
+    /// Whether this member should no longer lead, and has timed out waiting for a successor.
     boolean isOverdue() {
         return (isRetiring || isTransferringForDisk) && state.now() >= giveUpAt;
     }
 
-    /// Asks the next leader to take over when it has all entries. Repeats this later, because the
-    /// message may be lost. A leader that cannot write asks the first member that has them.
+    /// Sends TimeoutNow once the target has all entries, and resends it periodically in case it is
+    /// lost. A leader that cannot write picks the first member that catches up.
     void flush() {
         if (isTransferringForDisk && to != null && matched(to) < state.log().lastIndex()) {
             to = mostUpToDate();
@@ -204,7 +204,7 @@ final class LeadershipTransfer {
                 : giveUpAt;
     }
 
-    /// This member stops leading. Was the transfer successful?
+    /// This member steps down: reports the outcome of the transfer.
     void leave() {
         if (transfer == null) {
             return;

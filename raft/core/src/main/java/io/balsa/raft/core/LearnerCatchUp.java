@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.SortedSet;
 
-/// Brings future voters up to date as learners first. Otherwise nothing could be committed and
-/// nobody elected until they have the log (Raft thesis §4.2.1).
+/// Catches up future voters as learners first. Otherwise commits and elections could stall until
+/// they have the log (Raft thesis §4.2.1).
 final class LearnerCatchUp {
-    /// After this many of the longest election timeouts without an answer, a future voter is given
-    /// up.
+    /// The change is abandoned after this many maximum election timeouts without a response from a
+    /// future voter.
     private static final int SILENT_ELECTIONS_MAX = 10;
 
     private static final long NOT_YET = Long.MAX_VALUE;
@@ -40,7 +40,7 @@ final class LearnerCatchUp {
         resetTimeout();
     }
 
-    /// Messages are about to be sent. From the first one that says so, followers know that an entry
+    /// Called before messages are sent. Records the first stamp that tells followers that an entry
     /// of this term is committed.
     void onFlush() {
         if (committedStamp == NOT_YET && leaderState.hasCommittedInTerm()) {
@@ -56,16 +56,15 @@ final class LearnerCatchUp {
         giveUpAt = state.now() + SILENT_ELECTIONS_MAX * state.timing().electionMaxNanos();
     }
 
-    /// The members that would become voters with `target` and are not ready for that.
+    /// The members that would become voters with `target` and have not caught up.
     SortedSet<MemberId> lagging(Membership target) {
         var lagging = target.voters();
         lagging.removeIf(member -> state.membership().isVoter(member) || isReady(member));
         return lagging;
     }
 
-    /// Does a learner have all but a few entries, does it answer, and does its disk accept writes?
-    /// It must also know what was committed when this term began, because before that its votes do
-    /// not count.
+    /// Whether a learner is nearly caught up, responsive and writable. It must also know what was
+    /// committed when this term began, because its votes do not count before that.
     boolean isReady(MemberId learner) {
         var follower = leaderState.followers().of(learner);
         var lag = state.config().options().promotionLagEntriesMax();
@@ -78,7 +77,7 @@ final class LearnerCatchUp {
                 && leaderState.followers().isHealthy(learner);
     }
 
-    /// Has one of these been silent for too long?
+    /// Whether one of these has been unresponsive for too long.
     boolean hasTimedOut(SortedSet<MemberId> lagging) {
         if (lagging.stream().allMatch(leaderState.followers()::isRecentlyActive)) {
             resetTimeout();

@@ -1,15 +1,15 @@
 package io.balsa.raft.core;
 
-/// Limits of a leader. Beyond them, it waits or refuses.
+/// A leader's flow control limits. When one is reached, it waits or rejects proposals.
 ///
-/// @param messageEntriesMax the most entries in one [Message.AppendEntries]
-/// @param messageBytesMax the most payload bytes in one [Message.AppendEntries]; a larger entry is
+/// @param messageEntriesMax maximum entries in one [Message.AppendEntries]
+/// @param messageBytesMax maximum payload bytes in one [Message.AppendEntries]; a larger entry is
 ///   sent alone
-/// @param inFlightMessagesMax the most messages with entries in flight to one follower
-/// @param inFlightBytesMax the most payload bytes in flight to one follower
-/// @param uncommittedEntriesMax the most entries in the leader's log that are not on the disks of a
-///   quorum or not on its own
-/// @param uncommittedBytesMax the most payload bytes of such proposals; a larger one is accepted
+/// @param inFlightMessagesMax maximum messages with entries in flight to one follower
+/// @param inFlightBytesMax maximum payload bytes in flight to one follower
+/// @param uncommittedEntriesMax maximum entries in the leader's log that are not yet durable on a
+///   quorum or on the leader itself
+/// @param uncommittedBytesMax maximum payload bytes of such proposals; a larger one is accepted
 ///   alone
 public record Limits(
         int messageEntriesMax,

@@ -26,13 +26,13 @@ public record LogSlice(
         check(termStarts.isEmpty() == (lastIndex == previous.index()), "terms cover the slice");
         var before = previous;
         for (var start : termStarts) {
-            check(start.index() > before.index(), "indexes grow within a slice");
-            check(start.term() >= before.term(), "terms never fall within a slice");
+            check(start.index() > before.index(), "indexes increase within a slice");
+            check(start.term() >= before.term(), "terms never decrease within a slice");
             before = start;
         }
         check(
                 termStarts.isEmpty() || termStarts.getFirst().index() == previous.index() + 1,
-                "a slice has no hole after its previous entry");
+                "a slice has no gap after its previous entry");
         check(before.index() <= lastIndex, "a slice ends after its last term starts");
     }
 
@@ -41,12 +41,12 @@ public record LogSlice(
         return new LogSlice(previous, List.of(), previous.index(), List.of());
     }
 
-    /// Are there no entries?
+    /// Whether there are no entries.
     public boolean isEmpty() {
         return termStarts.isEmpty();
     }
 
-    /// The index after the previous entry, also if there are no entries.
+    /// The index after the previous entry, even if there are no entries.
     public long firstIndex() {
         return previous.index() + 1;
     }

@@ -1,11 +1,11 @@
 package io.balsa.raft.core;
 
-/// The id of a member in its group. Positive, and never used again, not even for a member that
-/// replaces another at the same address.
+/// The id of a member in its group. Positive, and never reused, not even for a member that replaces
+/// another at the same address.
 public record MemberId(long value) implements Comparable<MemberId> {
     public MemberId {
         if (value <= 0) {
-            throw new IllegalArgumentException("a member id is positive, not " + value);
+            throw new IllegalArgumentException("a member id must be positive, got " + value);
         }
     }
 

@@ -39,7 +39,7 @@ public record Membership(
         var sets = new ArrayList<SortedSet<MemberId>>();
         for (var set : voterSets) {
             if (set.isEmpty()) {
-                throw new IllegalArgumentException("a set of voters has at least one member");
+                throw new IllegalArgumentException("a voter set must not be empty");
             }
             sets.add(unmodifiableSortedSet(new TreeSet<>(set)));
         }
@@ -64,7 +64,7 @@ public record Membership(
         return new Membership(List.of(voters), new TreeSet<>(), addresses);
     }
 
-    /// Is `member` in one of the sets of voters?
+    /// Whether `member` is in any voter set.
     public boolean isVoter(MemberId member) {
         for (var set : voterSets) {
             if (set.contains(member)) {
@@ -74,17 +74,17 @@ public record Membership(
         return false;
     }
 
-    /// Is `member` a voter or a learner?
+    /// Whether `member` is a voter or a learner.
     public boolean isMember(MemberId member) {
         return isVoter(member) || learners.contains(member);
     }
 
-    /// Are there two sets of voters, during a change?
+    /// Whether there are two voter sets, during a change.
     public boolean isJoint() {
         return voterSets.size() > 1;
     }
 
-    /// Are there no voters, because the group is unknown?
+    /// Whether there are no voters, because the group is unknown.
     public boolean isEmpty() {
         return voterSets.isEmpty();
     }
@@ -138,7 +138,7 @@ public record Membership(
         return new Membership(List.of(next), learners, reached, promotable, gone);
     }
 
-    /// Are `supporters` a majority of every set of voters?
+    /// Whether `supporters` are a majority of every voter set.
     public boolean isQuorum(Collection<MemberId> supporters) {
         return !isEmpty()
                 && voterSets.stream()

@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Computes the result of membership changes. Each change is made completely or not at all.
+/// Computes the result of membership changes. Each change is atomic.
 final class MembershipBuilder {
     private final Membership current;
     private final SortedSet<MemberId> voters;
@@ -20,7 +20,7 @@ final class MembershipBuilder {
     private final SortedSet<MemberId> retired;
 
     MembershipBuilder(Membership current) {
-        check(!current.isJoint(), "one change of membership at a time (§6)");
+        check(!current.isJoint(), "one membership change at a time (§6)");
         this.current = current;
         voters = current.voters();
         learners = new TreeSet<>(current.learners());
@@ -102,7 +102,8 @@ final class MembershipBuilder {
         return null;
     }
 
-    /// Can `member` be added: is it new and not retired, or known with this address?
+    /// Checks that `member` can be added: it is new and not retired, or already known with this
+    /// address.
     private @Nullable ChangeRejection checkNew(MemberId member, @Nullable String address) {
         if (retired.contains(member)) {
             return new ChangeRejection.ReusedId(member);

@@ -8,11 +8,10 @@ import java.util.TreeMap;
 /// A requested change of the membership. One change can replace any voters by any others; if voters
 /// change, this uses joint consensus (§6).
 public sealed interface MembershipChange {
-    /// The result of this change for `current`, which must not be joint. Does not change anything
-    /// itself.
+    /// The result of this change for `current`, which must not be joint. Has no side effects.
     ///
-    /// It is no error to ask for something that is already true, such as removing a removed member.
-    /// So a change can be requested again if its answer was lost.
+    /// Changes are idempotent: removing an already removed member, for example, is not an error. So
+    /// a change can be retried if its response was lost.
     default Outcome appliedTo(Membership current) {
         return new MembershipBuilder(current).outcome(this);
     }
@@ -50,7 +49,7 @@ public sealed interface MembershipChange {
     /// Adds learners: members that receive the log and do not vote.
     ///
     /// @param addresses the new members with their addresses
-    /// @param autoPromote does the leader make each a voter when it is up to date?
+    /// @param autoPromote whether the leader promotes each to voter once it has caught up
     record AddLearners(SortedMap<MemberId, String> addresses, boolean autoPromote)
             implements MembershipChange {}
 
@@ -58,18 +57,18 @@ public sealed interface MembershipChange {
     /// they are learners until they are up to date, so only the change waits for them.
     record AddVoters(SortedMap<MemberId, String> addresses) implements MembershipChange {}
 
-    /// Makes learners voters.
+    /// Promotes learners to voters.
     record Promote(SortedSet<MemberId> learners) implements MembershipChange {}
 
     /// Removes voters.
     ///
-    /// @param retain do they stay as learners? Otherwise their ids are retired
+    /// @param retain whether they stay as learners; otherwise their ids are retired
     record RemoveVoters(SortedSet<MemberId> voters, boolean retain) implements MembershipChange {}
 
-    /// Replaces all voters by these.
+    /// Replaces all voters with these.
     ///
     /// @param addresses the addresses of all new voters; existing members keep theirs
-    /// @param retain do former voters stay as learners?
+    /// @param retain whether former voters stay as learners
     record ReplaceVoters(SortedMap<MemberId, String> addresses, boolean retain)
             implements MembershipChange {}
 
@@ -80,12 +79,12 @@ public sealed interface MembershipChange {
     /// then make this change.
     record SetAddress(MemberId member, String address) implements MembershipChange {}
 
-    /// `change`, only if it need not wait for anybody: all new voters are up to date, and a
-    /// majority of the voters that the group would have answers. Otherwise it is refused
-    /// ([ChangeRejection.NotCaughtUp], [ChangeRejection.NoMajorityLeft]).
+    /// Applies `change` only if it need not wait: all new voters have caught up, and a majority of
+    /// the resulting voters is responsive. Otherwise it is rejected ([ChangeRejection.NotCaughtUp],
+    /// [ChangeRejection.NoMajorityLeft]).
     record Immediate(MembershipChange change) implements MembershipChange {}
 
-    /// Several changes in this order, made as one.
+    /// Several changes in this order, applied atomically.
     record Batch(List<MembershipChange> changes) implements MembershipChange {
         public Batch {
             changes = List.copyOf(changes);

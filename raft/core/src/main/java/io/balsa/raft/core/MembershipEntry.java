@@ -1,6 +1,6 @@
 package io.balsa.raft.core;
 
-/// A membership with its entry. It is in force when it is appended (§6), not when it is committed.
+/// A membership with its entry. It takes effect when it is appended (§6), not when it is committed.
 ///
 /// @param id its entry, even if that was purged; changes can be conditional on it
 public record MembershipEntry(EntryId id, Membership membership) {

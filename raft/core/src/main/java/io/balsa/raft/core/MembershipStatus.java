@@ -1,6 +1,6 @@
 package io.balsa.raft.core;
 
-/// The relation of a member to its group, as far as it knows.
+/// A member's status in its group, as far as it knows.
 public enum MembershipStatus {
     /// It votes and may lead, according to the latest or the committed membership.
     VOTER,
@@ -13,7 +13,7 @@ public enum MembershipStatus {
 
     /// The status of `member` in the latest and the committed membership.
     ///
-    /// @param wasNotified have others told it that it was removed?
+    /// @param wasNotified whether another member has reported its removal
     static MembershipStatus of(
             MemberId member, Membership effective, Membership committed, boolean wasNotified) {
         if (wasNotified) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The memberships in the log. The last one is in force, whether it is committed or not (§6).
+/// The memberships in the log. The last one is in effect, whether or not it is committed (§6).
 final class Memberships {
     private final List<MembershipEntry> entries;
 
@@ -25,14 +25,14 @@ final class Memberships {
         return new Memberships(all);
     }
 
-    /// The membership in force.
+    /// The membership in effect.
     MembershipEntry effective() {
         return entries.isEmpty() ? MembershipEntry.NONE : entries.getLast();
     }
 
-    /// The last membership that is certain to stay. A leader appends none before the one before is
-    /// committed. So all except the last are committed, even if a member that has just started does
-    /// not know the commit index.
+    /// The last membership that can no longer be truncated. A leader appends one only after the
+    /// previous one is committed. So all but the last are committed, even if a member that has just
+    /// started does not know the commit index.
     MembershipEntry committed(long commit) {
         var count = entries.size();
         if (count > 0 && entries.getLast().index() <= commit) {
@@ -77,7 +77,7 @@ final class Memberships {
         }
     }
 
-    /// The log was replaced, and `base` is in force.
+    /// The log was replaced, and `base` is in effect.
     void reset(MembershipEntry base) {
         entries.clear();
         entries.add(base);

@@ -1,13 +1,14 @@
 package io.balsa.raft.core;
 
-/// Decides which messages to ignore: those of unknown senders, and those with impossible terms.
+/// Decides which messages to ignore: those from unknown senders, and those with implausible terms.
 ///
-/// An unknown sender may be a new member whose entry has not arrived here yet, and may even lead.
-/// So it is heard while this member has no leader. If another one really leads, this member's
-/// leader soon falls silent. docs/internals/divergence.md has the proof.
+/// An unknown sender may be a new member whose entry has not arrived here yet, and may even be the
+/// leader. So its messages are accepted while this member has no leader. If it really is the
+/// leader, this member's own leader soon stops sending heartbeats. docs/internals/divergence.md has
+/// the proof.
 final class MessageFilter {
-    /// A term grows by one with each election. A member cannot be this far behind, so such a
-    /// message is wrong.
+    /// A term grows by one per election. No member can be this far behind, so such a message is
+    /// invalid.
     static final long TERM_LEAD_MAX = 1L << 30;
 
     private final CoreState state;
@@ -16,25 +17,25 @@ final class MessageFilter {
         this.state = state;
     }
 
-    /// Must this message be ignored? A removed member that asks for something is told that it was.
+    /// Whether this message must be ignored. A request from a removed member gets a
+    /// [Message.Removed] in response.
     boolean rejects(MemberId from, Message message) {
         return notifyIfRemoved(from, message)
                 || isImplausibleTerm(message.term())
                 || (isNonMember(from) && !acceptsFromNonMember(from, message));
     }
 
-    /// Must a snapshot be ignored? Only leaders send them.
+    /// Whether a snapshot must be ignored. Only leaders send them.
     boolean ignoresSnapshot(MemberId from, long term) {
         return isImplausibleTerm(term) || (isNonMember(from) && !mayLead(from, term));
     }
 
-    /// A member that was never in any term accepts any term.
+    /// A member that is still in term 0 accepts any term.
     boolean isImplausibleTerm(long term) {
         return term - state.term() > TERM_LEAD_MAX && state.term() > 0;
     }
 
-    /// If a removed member asks for something, tells it that it was removed. Returns whether it
-    /// did.
+    /// Responds to a request from a removed member with [Message.Removed]. Returns whether it did.
     private boolean notifyIfRemoved(MemberId from, Message message) {
         var committed = state.committedMembership();
         if (!isRequest(message) || !committed.membership().retired().contains(from)) {
@@ -44,8 +45,8 @@ final class MessageFilter {
         return true;
     }
 
-    /// Is this a request of a follower or candidate? A leader's message is not: a removed leader
-    /// leads until it has handed over.
+    /// Whether this is a request from a follower or candidate. A leader's messages are not: a
+    /// removed leader leads until it has transferred leadership.
     private static boolean isRequest(Message message) {
         return switch (message) {
             case Message.RequestPreVote _, Message.RequestVote _, Message.RequestReadIndex _ ->
@@ -77,9 +78,9 @@ final class MessageFilter {
 
     private boolean acceptsFromNonMember(MemberId from, Message message) {
         return switch (message) {
-            case Message.RequestPreVote _ -> true; // Asks, and changes nothing.
+            case Message.RequestPreVote _ -> true; // Changes no state.
             case Message.PreVote _, Message.Vote _, Message.Removed _ ->
-                    false; // Only members were asked.
+                    false; // Only members were sent requests.
             case Message.AppendEntries _,
                     Message.Heartbeat _,
                     Message.CommitNotice _,
@@ -99,11 +100,11 @@ final class MessageFilter {
         };
     }
 
-    /// Can `from` be the leader or a candidate of `term`, as far as this member knows? Not if it
-    /// was removed before that term.
+    /// Whether `from` can be the leader or a candidate of `term`, as far as this member knows. Not
+    /// if it was removed before that term.
     private boolean mayLead(MemberId from, long term) {
         if (term < state.term()) {
-            return true; // It is told that its time is over.
+            return true; // The response makes it step down.
         }
         if (term == state.term()) {
             return state.leader() == null;

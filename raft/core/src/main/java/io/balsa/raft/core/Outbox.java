@@ -16,12 +16,12 @@ import java.util.TreeMap;
 /// Collects the effects of a batch of events, and decides which of them must wait for the disk.
 /// This is the only place that enforces durability.
 final class Outbox {
-    /// Answers to callers and new entries, in order. All other effects come after them.
+    /// Results for callers and new entries, in order. All other effects follow them.
     private List<Effect> emitted = new ArrayList<>();
 
     private final List<Send> sends = new ArrayList<>();
 
-    /// For each leader, the best answer to its entries. A later answer includes the earlier ones.
+    /// The acknowledgement for each leader. A later one subsumes the earlier ones.
     private final SortedMap<MemberId, Message.Appended> appended = new TreeMap<>();
 
     private Ballot written;
@@ -36,13 +36,13 @@ final class Outbox {
         emitted.add(effect);
     }
 
-    /// Sends the message when the ballot is on disk. That is now, unless the ballot has just
+    /// Sends the message once the ballot is durable: immediately, unless the ballot has just
     /// changed.
     void send(MemberId to, Message message) {
         sends.add(new Send(to, message));
     }
 
-    /// Sends the message when the ballot and the acknowledged entries are on disk.
+    /// Sends the message once the ballot and the acknowledged entries are durable.
     void send(MemberId to, Message.Appended message) {
         appended.merge(
                 to,
@@ -56,7 +56,7 @@ final class Outbox {
     }
 
     /// Drops acknowledgements for a leader of an earlier term, because the entries may have been
-    /// dropped. Messages that tell a leader that it was replaced stay.
+    /// truncated. Messages that notify a stale leader are kept.
     void forgetAcknowledgements() {
         appended.clear();
         sends.removeIf(send ->
@@ -64,7 +64,7 @@ final class Outbox {
                         && response.matched() > 0);
     }
 
-    /// All effects, in the order in which to carry them out.
+    /// All effects, in execution order.
     List<Effect> drain(CoreState state) {
         var effects = emitted;
         emitted = new ArrayList<>();
@@ -80,8 +80,8 @@ final class Outbox {
         return effects;
     }
 
-    /// Removes the messages that must wait for the disk. The rest can be sent at once. If the disk
-    /// accepts no writes, such messages are dropped, because they would pile up and be outdated.
+    /// Removes and returns the messages that must wait for the disk. If the disk is unwritable they
+    /// are dropped, because they would pile up and go stale.
     private List<Send> takeWaiting(CoreState state) {
         var waiting = new ArrayList<Send>();
         var ballotIsDurable = state.ballot().hasSameTermAndVote(state.durability().ballot());
@@ -122,7 +122,7 @@ final class Outbox {
             check(
                     !(send.message() instanceof Message.AppendEntries append)
                             || append.entries().length() == 0,
-                    "nothing that waits for the disk carries entries");
+                    "a message that waits for the disk carries no entries");
         }
         written = state.ballot();
         var sequence = state.durability().begin(state.ballot(), state.log().lastIndex());

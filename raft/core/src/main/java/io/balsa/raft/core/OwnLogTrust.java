@@ -1,16 +1,17 @@
 package io.balsa.raft.core;
 
-/// Whether this member's own answers count. [FollowerLogTrust] is the leader's side.
+/// Tracks whether this member's own votes and acknowledgements count. [FollowerLogTrust] is the
+/// leader's side.
 ///
 /// A member that lost its disk may have helped to commit entries that it no longer has. With its
-/// vote, a candidate without them could win. With its acknowledgement, an old leader could commit.
-/// A leader that notices this isolates the member. But there may be no such leader. So an empty
-/// member marks itself as unproven ([Ballot#unproven()]): its answers count for no majority until
-/// the current leader has sent it everything that is committed.
+/// vote, a candidate without them could win. With its acknowledgement, a stale leader could commit.
+/// A leader that detects the loss isolates the member, but there may be no such leader. So an empty
+/// member marks itself *unproven* ([Ballot#unproven()]): its responses count towards no majority
+/// until the current leader has sent it everything that is committed.
 ///
-/// In a new group, all members are empty. It begins with the votes and answers of all members: if a
-/// minority has lost something, some other member has it, and refuses anything that contradicts it.
-/// See docs/internals/divergence.md.
+/// In a new group all members are empty, so the first election and commit need all voters: if a
+/// minority has lost data, some other member still has it and rejects anything that conflicts with
+/// it. See docs/internals/divergence.md.
 final class OwnLogTrust {
     private final CoreState state;
     private long unprovenId;
@@ -35,15 +36,15 @@ final class OwnLogTrust {
         return isIsolated;
     }
 
-    /// The `unprovenId` in this member's answers. It is almost certainly different from that of
-    /// every other run of this member.
+    /// The `unprovenId` in this member's responses. It almost certainly differs after every
+    /// restart.
     long unprovenId() {
         return state.ballot().unproven() ? unprovenId : Message.NO_UNPROVEN_ID;
     }
 
-    /// A leader has noticed that this member lost acknowledged entries. It gets a new `unprovenId`,
-    /// because a leader that has proven it under the old one would not do so again. Returns false
-    /// if the message is of another term and changes nothing.
+    /// A leader has detected that this member lost acknowledged entries. The member picks a new
+    /// `unprovenId`, because a leader that has proven it under the old one would not do so again.
+    /// Returns false if the message is from another term and is ignored.
     boolean onIsolate(Message.Isolate message) {
         if (message.term() != state.term()) {
             return false;
@@ -56,22 +57,22 @@ final class OwnLogTrust {
         return true;
     }
 
-    /// An operator has accepted this member again, and told the leader so.
+    /// An operator has readmitted this member through the leader.
     void onReadmit(Message.Readmit message) {
         if (message.term() == state.term()) {
             isIsolated = false;
         }
     }
 
-    /// A leader has brought this member all that it may have forgotten, in this run. One that
-    /// isolated it since was not satisfied with that.
+    /// A leader has sent this incarnation everything that it may have lost. Ignored if the member
+    /// has been isolated since.
     void onProven(Message.Proven message) {
         if (message.term() == state.term() && message.unprovenId() == unprovenId() && !isIsolated) {
             state.prove(true);
         }
     }
 
-    /// An operator says that this member has everything that it acknowledged.
+    /// An operator asserts that this member has everything that it acknowledged.
     void onVouchedFor(long change) {
         isIsolated = false;
         state.prove(true);

@@ -2,8 +2,7 @@ package io.balsa.raft.core;
 
 import java.util.ArrayDeque;
 
-/// Counts the bytes of entries that are in progress somewhere, in batches that finish in order. It
-/// is used to refuse more before it is too much.
+/// Counts the bytes of in-flight entries, in batches that complete in order. Used for backpressure.
 public final class PendingBytes {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     private long bytes;
@@ -16,14 +15,14 @@ public final class PendingBytes {
         bytes += size;
     }
 
-    /// The bytes that are left when everything up to `arrivedIndex` is finished. A batch counts
-    /// until all of it is.
+    /// The bytes still pending once everything up to `arrivedIndex` has completed. A batch counts
+    /// until all of it has.
     public long bytes(long arrivedIndex) {
         arrive(arrivedIndex);
         return bytes;
     }
 
-    /// Everything up to `index` has arrived. Returns whether that was the last in flight.
+    /// Completes everything up to `index`. Returns whether that was the last batch in flight.
     boolean arrive(long index) {
         var hadSome = !batches.isEmpty();
         while (!batches.isEmpty() && batches.getFirst().lastIndex() <= index) {
@@ -36,7 +35,7 @@ public final class PendingBytes {
         return bytes;
     }
 
-    /// How many batches are on their way.
+    /// The number of batches in flight.
     int size() {
         return batches.size();
     }

@@ -2,12 +2,12 @@ package io.balsa.raft.core;
 
 import io.balsa.raft.core.FollowerProgress.Phase;
 
-/// A leader's knowledge of one follower's log, and what is in flight to it (§5.3, Figure 2
+/// A leader's view of one follower's log, and of what is in flight to it (§5.3, Figure 2
 /// `nextIndex` and `matchIndex`).
 ///
-/// The leader first probes a follower, with one message at a time, to find where both logs agree.
-/// Then it sends entries without waiting, within the limits. A follower that needs purged entries
-/// gets a snapshot (§7). A follower that lost acknowledged entries is isolated.
+/// The leader first probes a follower, one message at a time, to find where the logs match. Then it
+/// pipelines entries within the flow control limits. A follower that needs purged entries gets a
+/// snapshot (§7). A follower that lost acknowledged entries is isolated.
 final class Progress {
     private static final long LONG_AGO = Long.MIN_VALUE;
     private static final int TIMES_STUCK_MAX = 4;
@@ -18,7 +18,7 @@ final class Progress {
     private final FollowerLogTrust.Unproven unproven = new FollowerLogTrust.Unproven();
     private Phase phase = Phase.PROBING;
 
-    /// The single message, or snapshot request, of the present phase was sent.
+    /// The current phase's single probe, or snapshot request, was sent.
     private boolean isProbeSent;
 
     private long matched;
@@ -34,7 +34,7 @@ final class Progress {
 
     private long matchedStamp = Message.NO_STAMP;
 
-    /// Answers to messages up to this stamp are ignored, because the follower has lost what they
+    /// Responses to messages up to this stamp are ignored, because the follower has lost what they
     /// acknowledge.
     private long lostStamp = Message.NO_STAMP;
 
@@ -54,26 +54,27 @@ final class Progress {
         return next;
     }
 
-    /// The leader's latest stamp that this follower has answered. It proves that the follower
-    /// followed then. None before its first answer.
+    /// The latest stamp that this follower has acknowledged, which proves that it followed this
+    /// leader then. None before its first response.
     long acknowledgedStamp() {
         return acknowledgedStamp;
     }
 
-    /// When this follower last sent a new answer. A new follower counts as heard at first. This
-    /// does not prove who leads; for that there is [#acknowledgedStamp].
+    /// When the last fresh response from this follower arrived; initially, when it was added. This
+    /// does not confirm leadership: [#acknowledgedStamp] does.
     long heardAt() {
         return heardAt;
     }
 
-    /// Does an answer to a message with this stamp count?
+    /// Whether a response to a message with this stamp counts.
     boolean accepts(long stamp) {
         return phase != Phase.ISOLATED && (lostStamp == Message.NO_STAMP || stamp > lostStamp);
     }
 
-    /// The follower has answered. Returns false if the answer must be ignored.
+    /// Processes a response. Returns false if it must be ignored.
     ///
-    /// @param needed an unproven follower must have the log up to here, and what it acknowledged
+    /// @param needed an unproven follower must have the log up to here, and all that it
+    ///   acknowledged
     boolean onResponse(Message.Acknowledgement response, long needed, long now) {
         var lost = Math.max(needed, matched);
         var isAccepted =
@@ -89,7 +90,7 @@ final class Progress {
         return unproven;
     }
 
-    /// May this follower have lost something? Then its answers count for no quorum.
+    /// Whether this follower may have lost data. Its responses then count towards no quorum.
     boolean isUnproven() {
         return unproven.isActive();
     }
@@ -99,7 +100,7 @@ final class Progress {
         this.disk = disk;
     }
 
-    /// Does its disk accept writes, according to its last answer?
+    /// Whether its disk accepts writes, according to its last response.
     boolean canWrite() {
         return disk == DiskState.WRITABLE;
     }
@@ -117,24 +118,25 @@ final class Progress {
         };
     }
 
-    /// May this many more bytes be sent? If nothing is in flight, one message is always allowed.
+    /// Whether this many more bytes may be sent. If nothing is in flight, one message is always
+    /// allowed.
     private boolean hasCapacityFor(long bytes, Limits limits) {
         return inFlight.isEmpty()
                 || (inFlight.size() < limits.inFlightMessagesMax()
                         && inFlight.bytes() + bytes <= limits.inFlightBytesMax());
     }
 
-    /// Is it known where both logs agree?
+    /// Whether the point where the logs match is known.
     boolean isReplicating() {
         return phase == Phase.REPLICATING;
     }
 
-    /// Must something be sent, although there are no new entries?
+    /// Whether a probe must be sent even without new entries.
     boolean wantsProbe() {
         return phase == Phase.PROBING && !isProbeSent;
     }
 
-    /// Would the next message have to begin with an entry at or before `index`?
+    /// Whether the next message would have to start with an entry at or before `index`.
     boolean wantsEntriesUpTo(long index) {
         return next <= index && (wantsProbe() || phase == Phase.REPLICATING);
     }
@@ -179,9 +181,9 @@ final class Progress {
         }
     }
 
-    /// The follower does not have the entry at `rejected`, and may agree at `agreeing`. If it had
-    /// acknowledged that entry, it has lost it, or the answer is old; then it is not asked again at
-    /// once.
+    /// The follower lacks the entry at `rejected`, and may match at `agreeing`. If it had
+    /// acknowledged that entry, it has lost it or the response is stale; then it is not probed
+    /// again immediately.
     void onConflict(long rejected, long agreeing) {
         var isProbing = phase == Phase.PROBING;
         var isStale = rejected <= matched || (isProbing && rejected != next - 1);
@@ -192,7 +194,7 @@ final class Progress {
                 isProbing ? Math.max(matched, Math.min(agreeing, rejected - 1)) + 1 : matched + 1);
     }
 
-    /// Messages in flight may be lost: find out again where the follower is.
+    /// Messages in flight may be lost: probes the follower again.
     void probe() {
         if (getsEntries()) {
             probeFrom(phase == Phase.PROBING ? next : matched + 1);
@@ -203,7 +205,7 @@ final class Progress {
         return phase == Phase.PROBING || phase == Phase.REPLICATING;
     }
 
-    /// The follower is unreachable: send no entries until it answers a heartbeat.
+    /// The follower is unreachable: sends no entries until it responds to a heartbeat.
     void pause() {
         if (getsEntries()) {
             probe();
@@ -223,15 +225,15 @@ final class Progress {
         inFlight.clear();
     }
 
-    /// Does the follower know that both logs agree only up to `index`, less than it has
-    /// acknowledged, with nothing in flight that would tell it more? That happens after a restart
-    /// or a search for another leader. Until it is told, it cannot learn what is committed.
+    /// Whether the follower reports a match only up to `index`, below what it has acknowledged,
+    /// with nothing in flight that would correct that. This happens after a restart or a failed
+    /// campaign. Until it is probed, it cannot advance its commit index.
     boolean hasForgotten(long index) {
         return index < matched && phase == Phase.REPLICATING && inFlight.isEmpty();
     }
 
-    /// Has something been in flight for longer than `patience` without an answer? The patience
-    /// doubles each time, because sending again makes a slow follower slower.
+    /// Whether a message has been in flight for longer than `timeout` without a response. The
+    /// timeout backs off exponentially, because resending makes a slow follower slower.
     boolean isStuck(long now, long timeout) {
         return (isProbeSent || !inFlight.isEmpty())
                 && lastProgressAt <= now - (timeout << timesStuck);
@@ -261,8 +263,8 @@ final class Progress {
         enter(Phase.SNAPSHOT);
     }
 
-    /// Must a snapshot be requested, for the first time or because nothing has happened for long?
-    /// Not while the follower's disk accepts no writes.
+    /// Whether a snapshot must be requested, for the first time or after a stall. Not while the
+    /// follower's disk is unwritable.
     boolean wantsSnapshot() {
         return phase == Phase.SNAPSHOT && !isProbeSent && canWrite();
     }
@@ -278,7 +280,7 @@ final class Progress {
         timesStuck = 0;
     }
 
-    /// Sending the snapshot failed: after a pause, find out again where the follower is.
+    /// Sending the snapshot failed: probes the follower again after a pause.
     void onSnapshotFailed(long now) {
         if (phase == Phase.SNAPSHOT) {
             enter(Phase.PROBING);
@@ -289,9 +291,9 @@ final class Progress {
 
     // ---- Lost entries ----
 
-    /// Does the follower deny an entry that it had acknowledged before a message with this stamp
-    /// was sent? That proves that it lost the entry. Within a term, a follower never drops an entry
-    /// that its leader has, and message order cannot explain it.
+    /// Whether the follower rejects an entry that it had acknowledged before the message with this
+    /// stamp was sent. That proves that it lost the entry: within a term, a follower never
+    /// truncates an entry that its leader has, and reordering cannot explain it.
     boolean deniesAcknowledgedEntry(long rejected, long stamp) {
         return rejected <= matched && stamp > matchedStamp;
     }
@@ -300,7 +302,7 @@ final class Progress {
         return phase == Phase.ISOLATED;
     }
 
-    /// Nothing that this follower has said so far counts any more.
+    /// Discards all of this follower's acknowledgements.
     void isolate() {
         enter(Phase.ISOLATED);
         resetAcknowledgements();
@@ -312,12 +314,12 @@ final class Progress {
         acknowledgedStamp = Message.NO_STAMP;
     }
 
-    /// Has this leader accepted the follower again?
+    /// Whether this leader has readmitted the follower.
     boolean isReadmitted() {
         return isReadmitted;
     }
 
-    /// The follower starts again with what it has.
+    /// Restarts replication from whatever the follower has.
     void readmit(long next) {
         resetAcknowledgements();
         lostStamp = sentStamp;

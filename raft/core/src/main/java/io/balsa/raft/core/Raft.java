@@ -7,12 +7,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// One member of a group, as a deterministic state machine. This class is the entry to the
-/// protocol.
+/// The Raft protocol of one member, as a deterministic state machine: [Event]s in, [Effect]s out.
 ///
-/// Call [#step] for each event. Then call [#effects] once for all of them: however many events
-/// there were, the result is one disk write and one message for each follower. The same events at
-/// the same times, with the same seed, always give the same effects. Not thread-safe.
+/// Call [#step] for each event of a batch, then [#effects] once. A batch of any size yields at most
+/// one [Effect.Persist], and its entries go to each follower in as few messages as the [Limits]
+/// allow. Deliver [Event.TimePassed] by [#deadline]. The same events at the same times, with the
+/// same seed, always yield the same effects.
+///
+/// **Invariants.** A violation throws [Check.BrokenInvariant], and the member must stop.
+///
+/// - Time, the term and the commit index never decrease, and there is one vote per term.
+/// - Purged index ≤ commit index ≤ last index. Committed entries are never truncated.
+/// - While the term or vote is not durable, no message is sent; an acknowledgement also waits for
+///   its entries. Such messages are nested in the [Effect.Persist] that they depend on.
+/// - A leader's own vote is durable. It replicates entries in parallel with its own write, but
+///   counts itself towards a quorum only up to its durable index (Raft thesis §10.2.1).
+/// - [Effect.Commit] never exceeds the durable index, so only locally durable entries are applied.
+///
+/// **Threads.** Not thread-safe, including the accessors. In `raft-node`, only the member's event
+/// loop calls it once it runs. The core never blocks, reads no clock and performs no I/O: disk and
+/// network work happens on other threads, whose results come back as events. Payloads never enter
+/// the core; effects name index ranges, which the caller fills in.
+///
+/// **Crashes.** Only what [Effect.Persist] wrote, the snapshots, and the applied index of a durable
+/// state machine survive. The caller must perform writes in order, and report [Event.Persisted]
+/// only after the fsync. An unreported write may then be lost without harm, because no vote or
+/// acknowledgement depended on it. After a restart, a new instance is built from the
+/// [PersistedState]. It starts as a follower, relearns the commit index from the leader, and
+/// (unless it is empty) grants no votes for the minimum election timeout, since a leader's lease
+/// may still rely on it. A member that comes back empty or with corrupt data is *unproven* and
+/// counts towards no majority until a leader has caught it up: see [LogTrust].
 public final class Raft {
     private final CoreState state;
     private final Election election;
@@ -20,8 +44,8 @@ public final class Raft {
     private final Snapshots snapshots;
     private final MessageFilter messageFilter;
 
-    /// A member with `persisted` on its disk. `sizes` must know every entry that an effect has
-    /// named.
+    /// A member with `persisted` on its disk. `sizes` must cover every entry that has appeared in
+    /// an effect.
     public Raft(
             RaftConfig config, PersistedState persisted, EntrySizes sizes, RandomGenerator random) {
         state = new CoreState(config, persisted, sizes, random);
@@ -67,7 +91,7 @@ public final class Raft {
         Invariants.hold(state);
     }
 
-    /// What to do about the events since the last call, in this order.
+    /// The effects of the events since the last call, in execution order.
     public List<Effect> effects() {
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.flush();
@@ -78,7 +102,7 @@ public final class Raft {
         return state.outbox().drain(state);
     }
 
-    /// When [Event.TimePassed] must come at the latest; [Long#MAX_VALUE] for never.
+    /// The time by which [Event.TimePassed] must be delivered; [Long#MAX_VALUE] for never.
     public long deadline() {
         return state.roleState().deadline();
     }
@@ -143,7 +167,7 @@ public final class Raft {
         }
     }
 
-    /// A leader accepts proposals, a follower forwards them, and others refuse them.
+    /// A leader accepts proposals, a follower forwards them, and other roles reject them.
     private void onProposed(Event.Proposed proposed) {
         switch (state.roleState()) {
             case LeaderState leaderState -> leaderState.propose(proposed);
@@ -202,15 +226,15 @@ public final class Raft {
         }
     }
 
-    /// The leader of this term asks this member to take over (Raft thesis §3.10). Its election
-    /// begins a later term, so a copy of the message has no effect.
+    /// The leader of this term transfers leadership to this member (Raft thesis §3.10). The
+    /// election starts a later term, so a duplicate of the message has no effect.
     private void onTimeoutNow(Message.TimeoutNow request) {
         if (request.term() == state.term()) {
             election.takeOver();
         }
     }
 
-    /// A leader whose disk accepts no writes looks for another leader at once.
+    /// A leader whose disk becomes unwritable starts a transfer immediately.
     private void onDiskChanged(DiskState disk) {
         state.set(disk);
         if (state.roleState() instanceof LeaderState leaderState) {
@@ -218,8 +242,8 @@ public final class Raft {
         }
     }
 
-    /// Only a leader accepts this, because it brings the other member up to date before that
-    /// member's answers count. The member that lost entries must not accept it for itself.
+    /// Only a leader accepts this, because it catches the other member up before that member's
+    /// responses count. The member that lost entries must not readmit itself.
     private void onRevertAllowed(Event.RevertAllowed event) {
         if (state.roleState() instanceof LeaderState leaderState) {
             leaderState.logTrust().onRevertAllowed(event);
@@ -247,8 +271,8 @@ public final class Raft {
         }
     }
 
-    /// A member that knows a group keeps it. The log decides this, not the ballot, because a crash
-    /// during an earlier attempt may have left only the ballot.
+    /// A member that already belongs to a group ignores this. The log decides, not the ballot,
+    /// because a crash during an earlier attempt may have left only the ballot.
     private void onBootstrapped(Membership membership) {
         if (bootstrapRejection(membership) == null) {
             state.begin(membership);
@@ -256,7 +280,7 @@ public final class Raft {
         }
     }
 
-    /// Why this member cannot create a group with this membership now; null if it can.
+    /// Why this member cannot bootstrap a group with this membership now; null if it can.
     public @Nullable ChangeRejection bootstrapRejection(Membership first) {
         if (state.log().lastIndex() > 0) {
             return new ChangeRejection.GroupExists(state.effectiveMembership().id());
@@ -268,7 +292,8 @@ public final class Raft {
 
     // ---- The state of this member ----
 
-    /// Is `term` higher than elections could have reached? Messages with such a term are ignored.
+    /// Whether `term` is higher than elections could have reached. Messages with such a term are
+    /// ignored.
     public boolean isImplausibleTerm(long term) {
         return messageFilter.isImplausibleTerm(term);
     }
@@ -298,8 +323,8 @@ public final class Raft {
         return state.commit();
     }
 
-    /// When this member last knew that there is a leader, on its own clock: it heard from one, or
-    /// it led and a quorum answered. [Long#MIN_VALUE] for never.
+    /// When this member last had evidence of a live leader, on its own clock: a message from one
+    /// or, as the leader, responses from a quorum. [Long#MIN_VALUE] for never.
     public long heardAt() {
         if (state.roleState() instanceof LeaderState leaderState) {
             state.recordLeaderContact(leaderState.quorumStamp());
@@ -307,17 +332,17 @@ public final class Raft {
         return state.heardAt();
     }
 
-    /// The membership in force, which is the last one in the log.
+    /// The membership in effect, which is the last one in the log.
     public Membership membership() {
         return state.membership();
     }
 
-    /// The membership in force, with its entry.
+    /// The membership in effect, with its entry.
     public MembershipEntry membershipEntry() {
         return state.effectiveMembership();
     }
 
-    /// What this member is to its group.
+    /// This member's status in its group.
     public MembershipStatus membershipStatus() {
         return state.campaignPolicy().membershipStatus();
     }
@@ -338,7 +363,7 @@ public final class Raft {
         return state.addresses();
     }
 
-    /// The latest membership that is certain to stay, with its entry.
+    /// The latest committed membership, with its entry.
     public MembershipEntry committedMembership() {
         return state.committedMembership();
     }
@@ -358,7 +383,7 @@ public final class Raft {
         return state.durability().index();
     }
 
-    /// On a leader, its knowledge of each follower; empty on other members.
+    /// On a leader, the progress of each follower; empty on other members.
     public SortedMap<MemberId, FollowerProgress> followers() {
         return state.roleState() instanceof LeaderState leaderState
                 ? leaderState.followers().described()

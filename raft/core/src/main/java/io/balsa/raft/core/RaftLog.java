@@ -21,13 +21,13 @@ final class RaftLog {
     private long lastIndex;
     private final Memberships memberships;
 
-    /// The log has changed behind this index since the shell was told of it last.
+    /// The log has changed after this index since the last change was reported to the shell.
     private long changedAfter = NOTHING;
 
-    /// Knows the sizes of all entries that the shell was told of.
+    /// The sizes of all entries that were reported to the shell.
     private final EntrySizes reportedSizes;
 
-    /// The sizes of the entries that were proposed since then, by their proposals.
+    /// The sizes of the entries proposed since then, estimated from their proposals.
     private int[] freshSizes = new int[64];
 
     private int freshCount;
@@ -42,7 +42,7 @@ final class RaftLog {
         reportedSizes = sizes;
         check(
                 persisted.snapshot() == null || contains(persisted.snapshot().last()),
-                "the log begins where the snapshot ends, or before");
+                "the log starts at or before the end of the snapshot");
     }
 
     Memberships memberships() {
@@ -66,7 +66,7 @@ final class RaftLog {
         return starts.isEmpty() ? base.term() : starts.getLast().term();
     }
 
-    /// Is `entry` in this log, or its base?
+    /// Whether `entry` is in this log, or is its base.
     boolean contains(EntryId entry) {
         return entry.index() >= base.index()
                 && entry.index() <= lastIndex
@@ -76,7 +76,7 @@ final class RaftLog {
     long termAt(long index) {
         check(
                 index >= base.index() && index <= lastIndex,
-                "a term is asked of an entry in the log");
+                "a term is looked up only for an entry in the log");
         var run = runOf(index);
         return run < 0 ? base.term() : starts.get(run).term();
     }
@@ -102,8 +102,8 @@ final class RaftLog {
         return run < 0 ? base : new EntryId(starts.get(run).term(), end);
     }
 
-    /// The first index of `slice` at which this log has no entry or another one; one past the end
-    /// if it has them all.
+    /// The first index of `slice` at which this log has no entry or a conflicting one; one past the
+    /// end if it has them all.
     long firstDifference(LogSlice slice) {
         var starts = slice.termStarts();
         for (var i = 0; i < starts.size(); i++) {
@@ -120,7 +120,7 @@ final class RaftLog {
     /// The last index of the entries of `first`'s term, if `first` is in the log; otherwise the
     /// index before `first`.
     private long lastOfTermFrom(EntryId first) {
-        if (first.index() <= base.index()) { // Purged, so committed, so the same.
+        if (first.index() <= base.index()) { // Purged entries are committed, so they match.
             return lastOfTermFrom(new EntryId(first.term(), base.index() + 1));
         }
         if (!contains(first)) {
@@ -137,7 +137,7 @@ final class RaftLog {
                 : freshSizes[(int) (index - firstFresh)];
     }
 
-    /// The entries behind `previousIndex` up to `lastIndex`.
+    /// The entries after `previousIndex` up to `lastIndex`.
     LogSlice slice(long previousIndex, long lastIndex) {
         var previous = new EntryId(termAt(previousIndex), previousIndex);
         if (lastIndex == previousIndex) {
@@ -156,8 +156,8 @@ final class RaftLog {
 
     // ---- Changes ----
 
-    /// Appends `count` entries of `bytes` together, and returns the first. Within one proposal an
-    /// even share is near enough to the size of each.
+    /// Appends `count` entries of `bytes` in total, and returns the first. Within one proposal, the
+    /// average is a good enough estimate of each size.
     EntryId append(long term, int count, long bytes) {
         var first = new EntryId(term, lastIndex + 1);
         changeAfter(lastIndex);
@@ -201,8 +201,8 @@ final class RaftLog {
     }
 
     private void extend(long term, long count) {
-        check(count > 0, "something is appended");
-        check(term >= lastTerm(), "terms never fall along a log");
+        check(count > 0, "an append has at least one entry");
+        check(term >= lastTerm(), "terms never decrease along a log");
         if (starts.isEmpty() || lastTerm() != term) {
             starts.add(new EntryId(term, lastIndex + 1));
         }
@@ -214,7 +214,7 @@ final class RaftLog {
     }
 
     void truncateAfter(long index) {
-        check(index >= base.index(), "what was purged is not truncated");
+        check(index >= base.index(), "purged entries are not truncated");
         while (!starts.isEmpty() && starts.getLast().index() > index) {
             starts.removeLast();
         }
@@ -229,7 +229,7 @@ final class RaftLog {
         memberships.forgetBefore(index);
     }
 
-    /// Forgets everything, and goes on behind what `snapshot` holds.
+    /// Discards all entries, and continues after `snapshot`.
     void reset(SnapshotMetadata snapshot) {
         base = snapshot.last();
         starts.clear();
@@ -238,8 +238,8 @@ final class RaftLog {
         changedAfter = lastIndex;
     }
 
-    /// What the log became since it was asked last, null when it is unchanged. The shell is told of
-    /// it, and knows the sizes of these entries from now on.
+    /// The change since the last call, or null if there is none. It is reported to the shell, which
+    /// tracks the sizes of these entries from then on.
     @Nullable LogChange takeChange() {
         if (changedAfter == NOTHING) {
             return null;

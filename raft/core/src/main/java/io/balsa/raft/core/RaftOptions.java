@@ -1,19 +1,19 @@
 package io.balsa.raft.core;
 
-/// Options where the protocol leaves a choice.
+/// Optional protocol behavior.
 ///
-/// @param priority from 0 to 100: members with a higher priority are preferred as leader. With less
-///   than 100, a member waits up to one [Timing#electionMaxNanos()] longer before it campaigns;
-///   with 0, it never campaigns by itself
-/// @param clockDriftMax the largest difference in speed between two members' clocks, as a fraction:
-///   0.01 for 1 %. Lease reads rely on it, and must be on for all members or for none. A negative
-///   value turns them off: such reads are then confirmed by a quorum
-/// @param retention how much of the log is kept after a snapshot
-/// @param promotionLagEntriesMax how many entries a learner may be behind when it becomes a voter
+/// @param priority from 0 to 100: members with a higher priority are preferred as leader. Below
+///   100, a member waits up to one [Timing#electionMaxNanos()] longer before it campaigns; with 0,
+///   it never campaigns automatically
+/// @param clockDriftMax the maximum difference in rate between two members' clocks, as a fraction:
+///   0.01 for 1 %. Lease reads rely on it, and must be enabled on all members or on none. A
+///   negative value disables them: such reads are then confirmed by a quorum
+/// @param retention how much of the log is retained after a snapshot
+/// @param promotionLagEntriesMax how many entries a learner may be behind when it is promoted
 ///   automatically
 public record RaftOptions(
         int priority, double clockDriftMax, Retention retention, long promotionLagEntriesMax) {
-    /// Turns lease reads off.
+    /// Disables lease reads.
     public static final double NO_LEASE = -1;
 
     public static final RaftOptions DEFAULT =
@@ -22,50 +22,50 @@ public record RaftOptions(
     public RaftOptions {
         if (priority < 0 || priority > 100) {
             throw new IllegalArgumentException(
-                    "a priority is from 0 to 100, not %d".formatted(priority));
+                    "priority must be between 0 and 100, got %d".formatted(priority));
         }
         if (!(clockDriftMax < 1)) {
             throw new IllegalArgumentException(
-                    "a clock drift of %s leaves no lease; it must be below 1"
+                    "clock drift must be below 1 to leave a lease, got %s"
                             .formatted(clockDriftMax));
         }
         if (promotionLagEntriesMax < 0) {
-            throw new IllegalArgumentException("a lag of entries is not negative");
+            throw new IllegalArgumentException("promotion lag must not be negative");
         }
     }
 
-    /// The same with another priority, from 0 to 100.
+    /// A copy with this priority, from 0 to 100.
     public RaftOptions withPriority(int priority) {
         return new RaftOptions(priority, clockDriftMax, retention, promotionLagEntriesMax);
     }
 
-    /// The same with lease reads. Turn them on for all members or for none.
+    /// A copy with lease reads enabled. Enable them on all members or on none.
     ///
-    /// @param clockDriftMax such as 0.01, if the clocks of any two members differ in speed by less
+    /// @param clockDriftMax for example 0.01, if the clock rates of any two members differ by less
     ///   than 1 %
     public RaftOptions withLeaseReads(double clockDriftMax) {
         return new RaftOptions(priority, clockDriftMax, retention, promotionLagEntriesMax);
     }
 
-    /// The same with another part of the log that is kept after a snapshot.
+    /// A copy with this log retention.
     public RaftOptions withRetention(long entriesMax, long bytesMax) {
         var kept = new Retention(entriesMax, bytesMax);
         return new RaftOptions(priority, clockDriftMax, kept, promotionLagEntriesMax);
     }
 
-    /// May a lease confirm reads?
+    /// Whether lease reads are enabled.
     public boolean hasLease() {
         return clockDriftMax >= 0;
     }
 
-    /// The end of the log that is kept although a snapshot contains it, so that a follower that is
-    /// slightly behind needs no snapshot. Entries beyond either limit are purged.
+    /// The tail of the log that is retained although a snapshot covers it, so that a slightly
+    /// lagging follower needs no snapshot. Entries beyond either limit are purged.
     public record Retention(long entriesMax, long bytesMax) {
         public static final Retention DEFAULT = new Retention(10_000, 64L << 20);
 
         public Retention {
             if (entriesMax < 0 || bytesMax < 0) {
-                throw new IllegalArgumentException("what is kept of a log is not negative");
+                throw new IllegalArgumentException("log retention must not be negative");
             }
         }
     }

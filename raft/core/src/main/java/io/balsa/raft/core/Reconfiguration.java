@@ -6,11 +6,10 @@ import java.util.ArrayDeque;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Membership changes on the leader. There is one at a time, with joint consensus if voters change
-/// (§6).
+/// Membership changes on the leader: one at a time, with joint consensus if voters change (§6).
 ///
-/// When a joint membership is committed, the leader appends the final one by itself, also if
-/// another leader began the change.
+/// When a joint membership is committed, the leader appends the final one automatically, even if
+/// another leader started the change.
 final class Reconfiguration {
     private static final int NO_OP_CHANGES_MAX = 1_024;
 
@@ -19,14 +18,14 @@ final class Reconfiguration {
     private final LearnerCatchUp catchUp;
     private final long leadsSince;
 
-    /// Changes without effect. They succeed when a quorum has confirmed that this member still led
-    /// when they came, because a later leader may have changed the membership.
+    /// No-op changes. They succeed once a quorum has confirmed that this member was still the
+    /// leader when they arrived, because a later leader may have changed the membership.
     private final ArrayDeque<NoOpChange> noOpChanges = new ArrayDeque<>();
 
-    /// The number of the change in progress; null if nobody waits for it.
+    /// The id of the change in progress; null if no caller is waiting for it.
     private @Nullable Long change;
 
-    /// @param stamp an answer to a message with this stamp confirms it
+    /// @param stamp a response to a message with this stamp confirms it
     private record NoOpChange(long change, MembershipEntry current, long stamp) {}
 
     Reconfiguration(CoreState state, LeaderState leaderState) {
@@ -68,8 +67,8 @@ final class Reconfiguration {
         return outcome;
     }
 
-    /// Whom the change to `target` would wait for; null if for nobody. A new leader has not heard
-    /// all members yet.
+    /// Why the change to `target` would have to wait; null if it would not. A new leader has not
+    /// heard from all members yet.
     private @Nullable ChangeRejection missing(Membership target) {
         var lagging = catchUp.lagging(target);
         var responsive = target.voters();
@@ -95,7 +94,7 @@ final class Reconfiguration {
         leaderState.heartbeatNow();
     }
 
-    /// Begins the change if all new voters are up to date. Otherwise makes them learners first.
+    /// Starts the change if all new voters have caught up. Otherwise adds them as learners first.
     private void prepare(MembershipChange what, Membership target) {
         var lagging = catchUp.lagging(target);
         if (lagging.isEmpty()) {
@@ -109,8 +108,8 @@ final class Reconfiguration {
         }
     }
 
-    /// If somebody removes a learner for which the current change waits, that change ends. There is
-    /// no other way to end it if the learner answers but never catches up. Null if `what` removes
+    /// Removing a learner that the current change is waiting for cancels that change. There is no
+    /// other way to cancel it if the learner responds but never catches up. Null if `what` removes
     /// no such learner.
     private @Nullable MemberId awaitedLearnerRemovedBy(MembershipChange what) {
         var removed = new TreeSet<MemberId>();
@@ -175,7 +174,7 @@ final class Reconfiguration {
         leaderState.followers().onMembershipChanged();
     }
 
-    /// More entries are committed, and the last of them is of this term.
+    /// The commit index has advanced to an entry of this term.
     void onCommit() {
         var current = state.effectiveMembership();
         if (!isCommitted(current)) {
@@ -194,7 +193,7 @@ final class Reconfiguration {
         }
     }
 
-    /// Continues with changes that wait for learners.
+    /// Advances changes that are waiting for learners.
     void advance() {
         catchUp.onFlush();
         while (!noOpChanges.isEmpty()
@@ -237,7 +236,7 @@ final class Reconfiguration {
         }
     }
 
-    /// Makes promotable learners that are up to date voters.
+    /// Promotes the promotable learners that have caught up.
     private void promote(Membership current) {
         var ready = new TreeSet<>(current.promotable());
         ready.removeIf(learner -> !catchUp.isReady(learner));
@@ -256,7 +255,7 @@ final class Reconfiguration {
         state.outbox().emit(new Effect.RejectChange(change, reason));
     }
 
-    /// This member stops leading. The next leader continues with the change.
+    /// This member steps down. The next leader continues the change.
     void leave() {
         noOpChanges.forEach(
                 pending -> reject(pending.change(), new ChangeRejection.LeadershipLost()));

@@ -2,9 +2,9 @@ package io.balsa.raft.core;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why a member did not accept a proposal or a read.
+/// Why a member rejected a proposal or a read.
 public sealed interface Rejection {
-    /// This member does not lead. `leader` is the one that does; null if unknown.
+    /// This member is not the leader. `leader` is null if unknown.
     record NotLeader(@Nullable MemberId leader) implements Rejection {}
 
     /// Too many entries are not committed yet: [Limits#uncommittedEntriesMax()].
@@ -19,13 +19,13 @@ public sealed interface Rejection {
     /// Too many reads wait for a quorum.
     record TooManyReads(long limit) implements Rejection {}
 
-    /// Leadership is being transferred. Try again soon with the next leader.
+    /// Leadership is being transferred. Retry shortly with the next leader.
     record Transferring(MemberId to) implements Rejection {}
 
     /// The leader's disk is full. Reads still work, and writes will when there is space.
     record DiskFull() implements Rejection {}
 
-    /// The leader's disk does not answer. Reads still work, and writes will when it answers or
+    /// The leader's disk has stalled. Reads still work, and writes resume when it recovers or
     /// another member leads.
     record DiskStalled() implements Rejection {}
 }

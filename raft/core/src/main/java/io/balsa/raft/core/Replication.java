@@ -17,7 +17,7 @@ final class Replication {
         }
     }
 
-    /// Does `follower` need purged entries? Then it gets the newest snapshot, unless it was
+    /// Whether `follower` needs purged entries. It is then sent the latest snapshot, unless it was
     /// removed: the snapshot contains data from after its removal.
     private boolean lacksPurged(MemberId member, Progress follower) {
         var base = state.log().base().index();

@@ -9,12 +9,13 @@ sealed interface RoleState permits FollowerState, CandidateState, LeaderState {
     /// The leader of this term, if this member knows it.
     @Nullable MemberId leader();
 
-    /// Must this member refuse votes because its leader may be alive (Raft thesis §4.2.3)?
+    /// Leader stickiness: whether this member must reject vote requests because its leader may be
+    /// alive (Raft thesis §4.2.3).
     boolean hasLiveLeader(long now);
 
     /// When this role must act, even if nothing else happens.
     long deadline();
 
-    /// The role ends: answer everybody who still waits.
+    /// The role ends: completes all pending requests.
     void leave();
 }

@@ -8,8 +8,8 @@ final class SnapshotInstallation {
     private @Nullable SnapshotMetadata unwritten;
     private @Nullable SnapshotMetadata inProgress;
 
-    /// Begins to install `snapshot`. Returns a snapshot that it replaces before its installation
-    /// was reported; null if there is none.
+    /// Starts installing `snapshot`. Returns the snapshot that it supersedes, if that one's
+    /// installation was not emitted yet; otherwise null.
     @Nullable SnapshotMetadata begin(SnapshotMetadata snapshot) {
         var superseded = unwritten;
         unwritten = snapshot;

@@ -43,7 +43,7 @@ final class Snapshots {
         }
     }
 
-    /// The entry after which the kept part up to `index` begins.
+    /// The index after which the retained entries up to `index` start.
     private long retentionBase(long index) {
         var retention = state.config().options().retention();
         var base = Math.max(state.log().base().index(), index - retention.entriesMax());

@@ -1,11 +1,11 @@
 package io.balsa.raft.core;
 
-/// What a member does by itself. Turn it off only in tests or by an operator's decision: if no
-/// member campaigns, the group stays without a leader, and a leader without heartbeats loses its
-/// followers.
+/// Enables automatic elections and heartbeats. Disable them only in tests or on an operator's
+/// decision: if no member campaigns, the group stays without a leader, and a leader without
+/// heartbeats loses its followers.
 ///
-/// @param elect does it campaign when it hears no leader?
-/// @param heartbeat does it send heartbeats as a leader?
+/// @param elect whether the member campaigns when its election timeout expires
+/// @param heartbeat whether it sends periodic heartbeats as the leader
 public record Switches(boolean elect, boolean heartbeat) {
     public static final Switches ON = new Switches(true, true);
 }

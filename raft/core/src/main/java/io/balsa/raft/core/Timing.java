@@ -1,12 +1,12 @@
 package io.balsa.raft.core;
 
-/// The intervals of a member, in nanoseconds of a monotonic clock.
+/// A member's timeouts, in nanoseconds of a monotonic clock.
 ///
-/// @param heartbeatNanos the time between heartbeats
-/// @param electionMinNanos the shortest time without a leader after which a member campaigns; also
-///   the time after which a leader without a quorum steps down, and for which voters stay loyal
-/// @param electionMaxNanos the longest such time; each wait is random, so that few members campaign
-///   at once (§5.2)
+/// @param heartbeatNanos the heartbeat interval
+/// @param electionMinNanos the minimum election timeout; also the time after which a leader without
+///   a quorum steps down, and the duration of leader stickiness
+/// @param electionMaxNanos the maximum election timeout; each timeout is randomized to avoid split
+///   votes (§5.2)
 public record Timing(long heartbeatNanos, long electionMinNanos, long electionMaxNanos) {
     public Timing {
         if (heartbeatNanos <= 0) {
@@ -18,7 +18,7 @@ public record Timing(long heartbeatNanos, long electionMinNanos, long electionMa
         }
         if (electionMaxNanos <= electionMinNanos) {
             throw new IllegalArgumentException(
-                    "the longest election timeout must be longer than the shortest");
+                    "the maximum election timeout must be longer than the minimum");
         }
     }
 }
