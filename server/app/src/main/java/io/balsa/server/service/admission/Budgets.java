@@ -11,12 +11,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// What each principal may have a member do at the same time, by kind of [Work]. Thread-safe.
+/// Admission control: how much work each principal may have in flight on a member, per [Work].
+/// Thread-safe.
 ///
-/// A request over the budget waits behind others of the same principal, and of nobody else. That
-/// keeps the queues that all clients share short: the Raft inbox, the log and the apply thread.
+/// A request over budget queues only behind requests of the same principal. That keeps the queues
+/// that all clients share short: the Raft inbox, the log and the apply thread.
 public final class Budgets implements AutoCloseable {
-    /// For so long after a request of another owner, expensive work is paced.
+    /// Expensive work is paced for this long after a request from another owner.
     private static final long CONTENTION_NANOS = SECONDS.toNanos(2);
 
     private static final int SHARES_WHEN_IDLE = 4;
@@ -35,7 +36,7 @@ public final class Budgets implements AutoCloseable {
     private volatile long contendedUntil = System.nanoTime();
 
     /// @param timer runs short tasks
-    /// @param timeoutNanos how long a request may wait for its turn
+    /// @param timeoutNanos how long a request may wait for admission
     public Budgets(ScheduledExecutorService timer, long timeoutNanos) {
         this.timer = timer;
         this.workers = new Workers(timer, timeoutNanos);
@@ -50,7 +51,7 @@ public final class Budgets implements AutoCloseable {
         }
     }
 
-    /// Completes when the claimant has room for so many units of work.
+    /// Completes when the claimant's budget has capacity for `units` of work.
     public CompletableFuture<FairQueue.Permit> admit(Claimant claimant, Work work, int units) {
         if (work != Work.PROBE && work != Work.MONITORING && !claimant.owner().equals(lastOwner)) {
             if (lastOwner != null) {
@@ -61,21 +62,21 @@ public final class Budgets implements AutoCloseable {
         return requireNonNull(queues.get(work)).acquire(claimant, units);
     }
 
-    /// Gives the units of a permit back to their owner, after a pause if that is positive.
+    /// Returns a permit's units to their owner, after `pauseNanos` if that is positive.
     public void release(FairQueue.Permit permit, long pauseNanos) {
         permit.releaseAfter(pauseNanos, timer);
     }
 
     /// Runs an expensive task on one of the [Workers]. While the member has other clients, the
-    /// owner gets a share of the machine's CPU time: a quarter, or a thirty-second if no CPU is
-    /// idle, and each task delays other requests.
+    /// owner is limited to a share of the machine's CPU time: 1/4, or 1/32 if no CPU is idle and
+    /// every task therefore delays other requests.
     public <T> CompletableFuture<T> compute(Claimant claimant, Callable<T> task) {
         return workers.run(claimant, this::pace, task);
     }
 
-    /// The same for a task that encodes a result. If a worker has just computed that result, it
-    /// goes on in the same turn. So results do not pile up between the steps, where no memory
-    /// budget counts them.
+    /// Like [#compute], for a task that encodes a result. A worker that has just computed the
+    /// result continues without queuing again, so results do not pile up between the steps, where
+    /// no memory budget accounts for them.
     public <T> CompletableFuture<T> encode(Claimant claimant, Callable<T> task) {
         return workers.finish(claimant, this::pace, task);
     }
@@ -88,8 +89,8 @@ public final class Budgets implements AutoCloseable {
         return costNanos * (load.isHigh(now) ? SHARES_WHEN_BUSY : SHARES_WHEN_IDLE) / Workers.CPUS;
     }
 
-    /// Runs the check of a transaction that may look at so many keys. Clients of other members wait
-    /// for the apply threads, too, so the owner always gets only a share of their time.
+    /// Runs the dry run of a transaction that may visit `keys` keys. Clients of other members
+    /// depend on the apply threads too, so the owner is always limited to a share of their time.
     public <T> CompletableFuture<T> rehearse(Claimant claimant, long keys, Callable<T> task) {
         return workers.run(
                 claimant,

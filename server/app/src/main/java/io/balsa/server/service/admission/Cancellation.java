@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// Whether a client still waits for its call. Thread-safe.
+/// The cancellation signal of a call. Thread-safe.
 ///
-/// The port frees the memory of a cancelled stream at once. So what waits on its behalf must let go
-/// of its request at once, too, and not only when its turn comes.
+/// The port releases a cancelled stream's memory immediately. Anything queued on its behalf must
+/// therefore drop its request immediately too, not when it reaches the head of the queue.
 public final class Cancellation {
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
@@ -33,12 +33,12 @@ public final class Cancellation {
         return done.isDone();
     }
 
-    /// Runs `listener` upon the cancellation, or now if that is past. It is kept until then.
+    /// Runs `listener` on cancellation, or now if already cancelled. It is retained until then.
     public void onCancel(Runnable listener) {
         var _ = done.thenRun(listener);
     }
 
-    /// Fails `wait` upon the cancellation, and returns it.
+    /// Fails `wait` on cancellation, and returns it.
     @SuppressWarnings("CollectionUndefinedEquality") // The set compares by identity.
     public <T> CompletableFuture<T> interrupts(CompletableFuture<T> wait) {
         Set<CompletableFuture<?>> all;

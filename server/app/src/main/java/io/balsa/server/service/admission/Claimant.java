@@ -1,7 +1,7 @@
 package io.balsa.server.service.admission;
 
-/// Who waits in a [FairQueue].
+/// Identifies the sender of a request to a [FairQueue].
 ///
 /// @param owner whose budget is charged; equal objects are the same principal
-/// @param connection the owner's connections take turns, too
+/// @param connection an owner's connections are also served round-robin
 public record Claimant(Object owner, Object connection, Cancellation cancellation) {}

@@ -7,7 +7,8 @@ import com.sun.management.OperatingSystemMXBean;
 
 import java.lang.management.ManagementFactory;
 
-/// Are the CPUs of this machine or container nearly all in use, by any process? Thread-safe.
+/// Detects whether the CPUs of this machine or container are nearly saturated, by any process.
+/// Thread-safe.
 final class CpuLoad {
     private static final double HIGH = 0.7;
     private static final long SAMPLE_NANOS = MILLISECONDS.toNanos(200);
@@ -18,7 +19,7 @@ final class CpuLoad {
     private boolean isHigh;
     private long sampledAt = System.nanoTime() - SAMPLE_NANOS;
 
-    /// Reads a file of the operating system now and then, so do not call it on an event loop.
+    /// May read an operating system file, so do not call it on an event loop.
     synchronized boolean isHigh(long now) {
         if (now - sampledAt >= SAMPLE_NANOS) {
             // A sample is the average since the last one, which hides the start of a burst.

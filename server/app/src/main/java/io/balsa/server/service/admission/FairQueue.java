@@ -23,12 +23,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-/// A semaphore whose permits are shared fairly: owners take turns, and so do the connections of one
-/// owner. The requests of one connection get their permits in order.
+/// A semaphore with fair queuing: owners are served round-robin, and so are the connections of one
+/// owner. The requests of one connection get their permits in FIFO order.
 ///
-/// However many requests an owner has queued, another owner waits only for those that are in
-/// progress, which are bounded by [Limits#ownerUnitsMax]. Requests that were cancelled or have
-/// waited too long are dropped when their turn comes. An owner without requests takes no memory.
+/// However many requests an owner has queued, another owner waits only for those in flight, which
+/// [Limits#ownerUnitsMax] bounds. Cancelled and timed-out requests are dropped when they reach the
+/// head of the queue. An owner without requests takes no memory.
 ///
 /// Thread-safe. Futures are completed outside the lock, on the thread that releases a permit.
 public final class FairQueue {
@@ -45,12 +45,12 @@ public final class FairQueue {
 
     /// The limits of a queue.
     ///
-    /// @param permitsMax requests of all owners that may be in progress
-    /// @param ownerUnitsMax the sum of the units of an owner's requests in progress. A larger
+    /// @param permitsMax the maximum number of in-flight requests across all owners
+    /// @param ownerUnitsMax the maximum total units of an owner's in-flight requests. A larger
     ///   request runs alone
-    /// @param ownerWaitingMax over so many waiting units, the owner's connection with the most
-    ///   waiting requests loses its last one
-    /// @param timeoutNanos how long a request may wait
+    /// @param ownerWaitingMax the maximum queued units of an owner. Beyond it, the newest request
+    ///   of the owner's longest connection queue is dropped
+    /// @param timeoutNanos how long a request may be queued
     public record Limits(
             int permitsMax, int ownerUnitsMax, int ownerWaitingMax, long timeoutNanos) {}
 
@@ -59,8 +59,8 @@ public final class FairQueue {
         this.nanoClock = nanoClock;
     }
 
-    /// Completes when it is the claimant's turn, usually at once. Fails with a [RequestFailure] if
-    /// the request is dropped.
+    /// Completes when the request is admitted, usually immediately. Fails with a [RequestFailure]
+    /// if it is dropped.
     public CompletableFuture<Permit> acquire(Claimant claimant, int units) {
         Waiter waiter;
         List<Runnable> outcomes;
@@ -86,7 +86,7 @@ public final class FairQueue {
         return owner.units == 0 || units <= limits.ownerUnitsMax - owner.units;
     }
 
-    /// Hands out the permits that are free after `changed` has changed.
+    /// Grants the permits that are available after the state of `changed` has changed.
     private List<Runnable> dispatch(Owner changed) {
         var outcomes = new ArrayList<Runnable>(0);
         review(changed);
@@ -126,8 +126,8 @@ public final class FairQueue {
     private static RequestFailure overloaded() {
         return RequestFailure.dropped(
                 FailureCategory.OVERLOADED,
-                "too many requests of this client are waiting at this member: send fewer at a"
-                        + " time, and retry");
+                "too many requests from this client are queued on this member:"
+                        + " reduce concurrency and retry");
     }
 
     /// The number of owners with requests that wait or are in progress.
@@ -148,12 +148,12 @@ public final class FairQueue {
             permits++;
         }
 
-        /// Lets the next request begin. Call it once.
+        /// Admits the next request. Call it once.
         public void release() {
             release(units);
         }
 
-        /// Lets other owners go on at once, and this one after a pause.
+        /// Releases the permit to other owners immediately, and to this owner after a pause.
         ///
         /// @param timer runs short tasks
         public void releaseAfter(long pauseNanos, ScheduledExecutorService timer) {

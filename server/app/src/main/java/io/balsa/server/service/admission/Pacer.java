@@ -3,8 +3,8 @@ package io.balsa.server.service.admission;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Limits the rate at which each owner uses something, with a burst. This is the generic cell rate
-/// algorithm (ITU-T I.371), a token bucket that needs one number per owner. Thread-safe.
+/// A per-owner rate limiter with a burst allowance. This is the generic cell rate algorithm (ITU-T
+/// I.371), a token bucket that needs one number per owner. Thread-safe.
 public final class Pacer {
     private static final int SWEEP_SIZE_MIN = 64;
 

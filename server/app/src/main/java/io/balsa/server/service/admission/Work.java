@@ -1,6 +1,6 @@
 package io.balsa.server.service.admission;
 
-/// The kinds of work. A principal has a separate budget for each, so one kind never waits for
+/// The classes of work. A principal has a separate budget for each, so one class never waits for
 /// another.
 public enum Work {
     /// Health checks.
@@ -9,7 +9,7 @@ public enum Work {
     /// Lease renewals, by the number of leases.
     RENEWAL(5_000, 1_000_000),
 
-    /// Status, metrics and the files of the console.
+    /// Status, metrics and the console's static files.
     MONITORING(8, 4_096),
 
     /// Reads of a few single keys.
@@ -18,15 +18,15 @@ public enum Work {
     /// Writes of a few single keys, by [#units].
     WRITE(1_024, 65_536),
 
-    /// Reads and transactions over ranges or many keys. Each may take the apply thread for a
-    /// fraction of a millisecond; what takes longer goes to the [Workers].
+    /// Reads and transactions over ranges or many keys. Each may occupy the apply thread for a
+    /// fraction of a millisecond; longer work goes to the [Workers].
     RANGE(32, 8_192),
 
-    /// Changes of the cluster and its users, and reads of them.
+    /// Reads and changes of the membership and the users.
     ADMINISTRATION(64, 4_096),
 
-    /// Calls that wait for long and hold nothing but their memory: streams, locks and logins. Their
-    /// steps have budgets.
+    /// Long-lived calls that hold nothing but memory: streams, locks and logins. Their individual
+    /// steps are budgeted.
     WAITING(Integer.MAX_VALUE, 0);
 
     private static final int UNIT_BYTES = 8 << 10;
@@ -42,23 +42,22 @@ public enum Work {
         this.unitsMax = unitsMax;
     }
 
-    /// How much of it one principal may have in progress at one member.
+    /// How many units one principal may have in flight on one member.
     int unitsMax() {
         return unitsMax;
     }
 
-    /// How much more may wait for its turn.
+    /// How many more units may be queued.
     int waitingUnitsMax() {
         return waitingUnitsMax;
     }
 
-    /// The units of a write with so many bytes.
+    /// The units of a write of the given size.
     public static int units(int bytes) {
         return 1 + bytes / UNIT_BYTES;
     }
 
-    /// The units of a [#RANGE] request with so many bytes to write, and so many operations and
-    /// compares.
+    /// The units of a [#RANGE] request that writes `bytes` and has `parts` operations and compares.
     public static int rangeUnits(int bytes, long parts) {
         return 1
                 + bytes / (UNIT_BYTES * WRITE.unitsMax / RANGE.unitsMax)

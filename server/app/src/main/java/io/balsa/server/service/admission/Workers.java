@@ -13,11 +13,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.LongUnaryOperator;
 
-/// The threads for work whose cost a client chooses: large reads, searches, and decoding and
+/// The thread pool for work whose cost the client controls: large reads, searches, and decoding and
 /// encoding large messages. Thread-safe.
 ///
-/// Owners take turns, and none gets all threads, so another's task starts at once. The cost of each
-/// task is measured, and an owner who is ahead of its pace pauses.
+/// Owners are served round-robin and none gets all threads, so another owner's task can start
+/// immediately. The cost of each task is measured, and an owner that exceeds its rate is paused.
 public final class Workers implements AutoCloseable {
     static final int CPUS = Runtime.getRuntime().availableProcessors();
 
@@ -27,15 +27,15 @@ public final class Workers implements AutoCloseable {
     private static final int THREADS = OWNER_THREADS + 1;
     private static final int WAITING_MAX = 16_384;
 
-    /// What a task allocates costs time later, when the garbage collector pauses all requests.
+    /// Allocations cost time later, when a garbage collection pauses all requests.
     private static final long COLLECTION_NANOS_PER_BYTE = 2;
 
     private static final long BURST_NANOS = MILLISECONDS.toNanos(500);
 
-    /// For one task. Well below the timeout of the requests that wait meanwhile.
+    /// The maximum pause for one task. Well below the timeout of the requests queued behind it.
     private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(2);
 
-    /// The owner whose turn it is on the current thread.
+    /// The owner whose task the current thread is running.
     private static final ScopedValue<Object> TURN = ScopedValue.newInstance();
 
     private final FairQueue queue;
@@ -53,7 +53,7 @@ public final class Workers implements AutoCloseable {
         this.threads = threads("worker-", THREADS);
     }
 
-    /// Daemon threads that exist only while they are needed. They drop tasks after their shutdown.
+    /// A pool of daemon threads that exit when idle. It discards tasks after shutdown.
     public static ThreadPoolExecutor threads(String name, int count) {
         var threads =
                 new ThreadPoolExecutor(
@@ -68,10 +68,10 @@ public final class Workers implements AutoCloseable {
         return threads;
     }
 
-    /// Runs `task` in the claimant's turn. The future completes on the worker, and what depends on
-    /// it counts as part of the task.
+    /// Runs `task` when the claimant is scheduled. The future completes on the worker, and its
+    /// dependent stages count as part of the task.
     ///
-    /// @param pace from the cost of the task, the time in which its owner may have one such task;
+    /// @param pace maps the cost of a task to the minimum interval between such tasks of its owner,
     ///   both in nanoseconds
     <T> CompletableFuture<T> run(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
         var result = new CompletableFuture<T>();
@@ -91,7 +91,7 @@ public final class Workers implements AutoCloseable {
         return result;
     }
 
-    /// Like [#run], but at once if the current thread is a worker in the claimant's turn.
+    /// Like [#run], but inline if the current thread is already running a task of the same owner.
     <T> CompletableFuture<T> finish(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
         if (!TURN.isBound() || !TURN.get().equals(claimant.owner())) {
             return run(claimant, pace, task);

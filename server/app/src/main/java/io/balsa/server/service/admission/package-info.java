@@ -1,7 +1,7 @@
-/// Shares a member among its clients, so that none can starve another.
+/// Admission control: shares a member among its clients, so that none can starve another.
 ///
-/// Start with [Budgets]. [FairQueue] makes the requests of one principal wait for each other, and
-/// [Workers] run what is too expensive for the apply thread and the event loops.
+/// Start with [Budgets]. [FairQueue] queues each principal's requests separately, and [Workers] run
+/// what is too expensive for the apply thread and the event loops.
 @NullMarked
 package io.balsa.server.service.admission;
 

@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 
-/// Who may change the cluster while authentication is disabled: clients with the admin token or
-/// with a trusted certificate, or every client if neither is configured. While authentication is
-/// enabled, only the role `root` counts.
+/// Who may administer the cluster while authentication is disabled: clients with the admin token or
+/// a trusted certificate, or every client if neither is configured. While authentication is
+/// enabled, only the `root` role counts.
 ///
-/// @param hasToken is `admin.token_file` set?
-/// @param admitsCertificates is `admin.client_cert_auth` set?
+/// @param hasToken whether `admin.token_file` is set
+/// @param admitsCertificates whether `admin.client_cert_auth` is set
 public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
 
-    /// Why the client may not change the cluster, and what to send instead; null if it may.
+    /// Why the client may not administer the cluster, and which credentials to send; null if it
+    /// may.
     public @Nullable RequestFailure refusal(Identity client) {
         if ((!hasToken && !admitsCertificates)
                 || client.token() == Identity.Token.ADMIN
@@ -27,12 +28,12 @@ public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
             ways.add("send \"Authorization: Bearer TOKEN\" with the token in admin.token_file");
         }
         if (admitsCertificates) {
-            ways.add("show a client certificate that tls.trusted_ca_file has signed");
+            ways.add("present a client certificate signed by tls.trusted_ca_file");
         }
         var problem =
                 hasToken && client.token() != Identity.Token.NONE
-                        ? "this is not the admin token: "
-                        : "this changes the cluster and needs permission: ";
+                        ? "invalid admin token: "
+                        : "this operation requires admin credentials: ";
         return RequestFailure.refused(
                 FailureCategory.UNAUTHENTICATED, problem + String.join(", or ", ways));
     }

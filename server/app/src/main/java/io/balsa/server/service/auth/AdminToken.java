@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 
 /// The admin token, from a file that may be replaced while the member runs.
 ///
-/// The file is checked regularly. New content is used once two checks have found it unchanged. If
-/// the file is missing or invalid, one log line says so, and the old token stays valid.
+/// The file is polled, and new content takes effect once two consecutive polls have seen it. If the
+/// file is missing or invalid, that is logged once and the old token stays valid.
 public final class AdminToken implements AutoCloseable {
-    /// How often the file is checked. A change is used after two checks at most.
+    /// The polling interval. A change takes effect within two polls.
     public static final Duration PAUSE = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminToken.class);
@@ -39,14 +39,14 @@ public final class AdminToken implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("admin-token").factory());
     }
 
-    /// Reads `file`, and then checks it every [#PAUSE].
+    /// Reads `file`, and then polls it every [#PAUSE].
     ///
-    /// @throws UnusableException if it contains no token
+    /// @throws UnusableException if it contains no valid token
     public static AdminToken open(TokenFile file) throws UnusableException {
         return open(file, PAUSE);
     }
 
-    /// Reads `file`, and then checks it at another interval.
+    /// Reads `file`, and then polls it at the given interval.
     static AdminToken open(TokenFile file, Duration pause) throws UnusableException {
         var token = unwatched(file);
         var _ =
@@ -55,13 +55,12 @@ public final class AdminToken implements AutoCloseable {
         return token;
     }
 
-    /// Reads `file`. Only the caller of [#look] checks it again.
+    /// Reads `file` without polling it. The caller must call [#look].
     static AdminToken unwatched(TokenFile file) throws UnusableException {
         return new AdminToken(file, file.read());
     }
 
-    /// Is this the present token? Always takes the same time, so that nobody can guess it character
-    /// by character.
+    /// Whether this is the current token. Runs in constant time, to prevent timing attacks.
     boolean matches(String said) {
         return MessageDigest.isEqual(text.getBytes(UTF_8), said.getBytes(UTF_8));
     }
@@ -73,26 +72,28 @@ public final class AdminToken implements AutoCloseable {
             complaint = null;
             if (found.equals(seen) && !found.equals(text)) {
                 text = found;
-                LOG.info("the new admin token in {} is valid now, the old one is not", file.path());
+                LOG.info(
+                        "reloaded the admin token from {}; the old token is no longer" + " valid",
+                        file.path());
             }
             seen = found;
         } catch (UnusableException unusable) {
             var why = "" + unusable.getMessage();
             if (why.equals(seen) && !why.equals(complaint)) {
                 complaint = why;
-                LOG.warn("the admin token cannot be read again, the old one stays: {}", why);
+                LOG.warn("cannot reload the admin token, keeping the old one: {}", why);
             }
             seen = why;
         }
     }
 
-    /// Stops checking the file. The token stays valid.
+    /// Stops polling the file. The token stays valid.
     @Override
     public void close() {
         watch.shutdownNow();
     }
 
-    /// Does not show the token.
+    /// Omits the token.
     @Override
     public String toString() {
         return "admin token of " + file.path();

@@ -12,16 +12,17 @@ import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/// Finds out who a client is. Thread-safe.
+/// Authenticates clients. Thread-safe.
 ///
-/// A client sends the token that it got for its password, or the admin token, which stands for the
-/// user `root`. Without a token, the common name of its certificate is the name of its user.
+/// A client sends either the token that it obtained with its password, or the admin token, which
+/// authenticates it as `root`. Without a token, the common name of its certificate is its user
+/// name.
 ///
 /// @param adminToken null if none is configured
-/// @param commonNameIsUser false if certificates only admit a client to the port
+/// @param commonNameIsUser false if certificates only grant access to the port
 public record Authenticator(
         UserTokens tokens, @Nullable AdminToken adminToken, boolean commonNameIsUser) {
-    /// Where a TLS session keeps the identity of its certificate.
+    /// The key under which a TLS session caches the identity of its certificate.
     private static final String SESSION_KEY = "io.balsa.identity";
 
     private static final Identity NOBODY =
@@ -67,9 +68,9 @@ public record Authenticator(
         return identity;
     }
 
-    /// The user that a certificate's subject (RFC 2253) names. It names none unless it has exactly
-    /// one common name: software disagrees on which of several counts, and the authority may have
-    /// checked another.
+    /// The user that a certificate's subject (RFC 2253) names, provided that it has exactly one
+    /// common name. Implementations disagree on which of several counts, and the CA may have
+    /// validated a different one.
     static Principal user(String subject) {
         var names = new ArrayList<Object>();
         try {

@@ -2,19 +2,19 @@ package io.balsa.server.service.auth;
 
 import io.balsa.kv.store.auth.Principal;
 
-/// What a client has proved about itself.
+/// The result of authenticating a client.
 ///
-/// @param token what it has sent as a token
-/// @param hasCertificate has it shown a certificate that TLS has verified?
+/// @param token the kind of token that it sent
+/// @param hasCertificate whether it presented a certificate that TLS verified
 public record Identity(Principal principal, Token token, boolean hasCertificate) {
 
-    /// What the token of a request turned out to be.
+    /// The kinds of token that a request can carry.
     public enum Token {
         NONE,
         USER,
         ADMIN,
 
-        /// Malformed, forged, expired or revoked. Or too new for a member that lags behind.
+        /// Malformed, forged, expired or revoked, or too new for a lagging member.
         INVALID
     }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 /// Exchanges a password for a token.
 public record Login(ReplicatedStore store, Passwords passwords, UserTokens tokens) {
 
-    /// Completes with a token, or with nothing if there is no such user or the password is wrong.
-    /// Both take the same time.
+    /// Completes with a token, or empty if the user does not exist or the password is wrong. Both
+    /// failures take the same time.
     public CompletableFuture<Optional<String>> logIn(
             Claimant client, String name, String password) {
         var user = store.auth().users().get(name);
@@ -28,7 +28,7 @@ public record Login(ReplicatedStore store, Passwords passwords, UserTokens token
                                 : completedFuture(Optional.empty()));
     }
 
-    /// A restored cluster has no key. The first of concurrent proposals wins.
+    /// A restored cluster has no signing key yet. The first of concurrent proposals wins.
     private CompletableFuture<AuthState> withTokenKey() {
         var users = store.auth();
         return users.tokenKey().isEmpty()

@@ -32,27 +32,29 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Hashes and checks passwords with Argon2id (RFC 9106). Thread-safe.
+/// Hashes and verifies passwords with Argon2id (RFC 9106). Thread-safe.
 ///
-/// A hash takes tens of milliseconds and 19 MiB, which is what limits guessing. One thread computes
-/// them. Networks take turns on it, and one that has sent a wrong password pauses.
+/// A hash takes tens of milliseconds and 19 MiB, which is what slows down guessing. A single thread
+/// computes the hashes. Client networks share it round-robin, and a network that sends a wrong
+/// password is paused.
 ///
-/// Many clients log in again for each stream, and must not wait for those who guess. So a password
-/// that was right is remembered, and accepted at once. That shortcut would also tell a guesser at
-/// once that a password is wrong, whatever becomes of the request afterwards. So each miss closes
-/// the shortcut for that user name for a while. Attempts in that time wait in a queue of their own,
-/// with a longer pause. They delay no other user of their network.
+/// Many clients log in again for every stream, and must not queue behind a brute-force attack. So
+/// verified passwords are cached and accepted immediately. But that fast path would also tell an
+/// attacker immediately that a guess is wrong, whatever happens to the request afterwards. Each
+/// miss therefore disables the fast path for that user name for a while. Attempts during that time
+/// wait in a separate queue with a longer pause, and do not delay other users of their network.
 public final class Passwords implements AutoCloseable {
     /// The pause of a network after a wrong password.
     private static final long PAUSE_NANOS = MILLISECONDS.toNanos(200);
 
-    /// For how long a miss closes the shortcut, and the pause after a wrong password in that time.
+    /// How long a miss disables the fast path, and the pause after a wrong password during that
+    /// time.
     static final long SUSPICION_NANOS = SECONDS.toNanos(2);
 
-    /// The logins of one network that may wait.
+    /// The maximum number of queued logins per network.
     private static final int WAITING_MAX = 1_000;
 
-    /// Longer passwords are not looked at on the caller's thread.
+    /// Longer passwords are not digested on the caller's thread.
     private static final int SHORTCUT_CHARACTERS_MAX = 1_024;
 
     private static final int MEMORY_KIB = 19 << 10;
@@ -62,32 +64,32 @@ public final class Passwords implements AutoCloseable {
     private static final int SALT_BYTES = 16;
     private static final String DIGEST = "HmacSHA256";
 
-    /// Of right passwords; those that were used least recently are checked in full again.
+    /// The size of the LRU cache of verified passwords.
     private static final int KNOWN_MAX = 10_000;
 
-    /// What hashes of etcd begin with.
+    /// The prefix of etcd's bcrypt hashes.
     private static final String BCRYPT = "$2";
 
-    /// A hash names what it was made with: variant, version, memory in KiB, iterations, threads,
-    /// salt and hash. So the numbers above can change.
+    /// A hash records its parameters: variant, version, memory in KiB, iterations, parallelism,
+    /// salt and hash. So the constants above can change.
     private static final Pattern HASH =
             Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d+),t=(\\d+),p=1\\$([^$]+)\\$([^$]+)");
 
     private final SecureRandom random = new SecureRandom();
 
-    /// For digests of right passwords. It never leaves this process, nor do they.
+    /// The HMAC key for cached passwords. Neither it nor the digests leave this process.
     private final SecretKeySpec key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
 
-    /// The memory of the hashes, for as long as their thread exists. Garbage of that size would
-    /// keep the collector busy.
+    /// Argon2's working memory, reused while its thread lives. Garbage of that size would keep the
+    /// collector busy.
     private static final ThreadLocal<Argon2BytesGenerator.BlockPool> MEMORY =
             ThreadLocal.withInitial(
                     () -> new Argon2BytesGenerator.FixedBlockPool(MEMORY_KIB + SPARE_BLOCKS));
 
-    /// The digests of passwords that were right, by their hashes.
+    /// The digests of verified passwords, by password hash.
     private final Map<String, byte[]> remembered = Collections.synchronizedMap(recentlyUsed());
 
-    /// When the shortcut was last missed, by the hash code of the user name, which may be long.
+    /// When the fast path last missed, by the hash code of the user name, which may be long.
     /// Guarded by this.
     private final Map<Integer, Long> misses = recentlyUsed();
 
@@ -97,7 +99,7 @@ public final class Passwords implements AutoCloseable {
     private final LongSupplier nanoClock;
 
     /// @param timer runs short tasks
-    /// @param timeoutNanos how long a password may wait for its turn
+    /// @param timeoutNanos how long a password may be queued
     public Passwords(ScheduledExecutorService timer, long timeoutNanos, LongSupplier nanoClock) {
         this.queue =
                 new FairQueue(new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos), nanoClock);
@@ -114,7 +116,7 @@ public final class Passwords implements AutoCloseable {
         };
     }
 
-    /// Can this be the hash of a password, as etcd makes it?
+    /// Whether `text` looks like a bcrypt hash, as etcd creates them.
     public static boolean isHash(String text) {
         return text.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
     }
@@ -136,10 +138,10 @@ public final class Passwords implements AutoCloseable {
                         text.encodeToString(hash));
     }
 
-    /// Is this the password? Fails with a [io.balsa.server.service.request.RequestFailure] if it
-    /// was not checked.
+    /// Verifies a password. Fails with a [io.balsa.server.service.request.RequestFailure] if the
+    /// check was dropped.
     ///
-    /// @param hash empty if there is none: the result is false, and takes as long
+    /// @param hash empty if there is none: the result is false, and takes just as long
     public CompletableFuture<Boolean> check(
             Claimant client, String user, String password, String hash) {
         var digest = password.length() <= SHORTCUT_CHARACTERS_MAX ? digest(password) : null;
@@ -162,7 +164,7 @@ public final class Passwords implements AutoCloseable {
         HIT,
         MISS,
 
-        /// The shortcut was closed, or was missed again soon after it had opened.
+        /// The fast path was disabled, or missed again soon after it was re-enabled.
         SUSPECT
     }
 
@@ -236,7 +238,7 @@ public final class Passwords implements AutoCloseable {
             mac.init(key);
             return mac.doFinal(password.getBytes(UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + DIGEST, missing);
+            throw new IllegalStateException("every JVM provides " + DIGEST, missing);
         }
     }
 

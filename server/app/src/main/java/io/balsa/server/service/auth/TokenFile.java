@@ -39,8 +39,8 @@ public record TokenFile(Path path) {
         var token = content().strip();
         if (!USABLE.matcher(token).matches()) {
             throw new UnusableException(
-                    ("%s holds no token: write 16 to 1024 visible characters into it, as"
-                                    + " openssl rand -hex 32 makes them")
+                    ("%s does not contain a valid token: it must have 16 to 1024"
+                                    + " printable characters; generate one with openssl rand -hex 32")
                             .formatted(path),
                     null);
         }
@@ -52,17 +52,19 @@ public record TokenFile(Path path) {
             return Files.size(path) > BYTES_MAX ? "" : Files.readString(path, UTF_8);
         } catch (NoSuchFileException missing) {
             throw new UnusableException(
-                    "%s does not exist: make it, or name another".formatted(path), missing);
+                    "%s does not exist: create it, or specify another file".formatted(path),
+                    missing);
         } catch (AccessDeniedException denied) {
             throw new UnusableException(
-                    "%s may not be read: let the user that runs this process read it"
+                    ("%s: permission denied; make it readable by the user that runs"
+                                    + " this process")
                             .formatted(path),
                     denied);
         } catch (CharacterCodingException _) {
             return "";
         } catch (IOException unreadable) {
             throw new UnusableException(
-                    "%s cannot be read (%s): name a file that can"
+                    "%s cannot be read (%s): specify a readable file"
                             .formatted(path, unreadable.getMessage()),
                     unreadable);
         }

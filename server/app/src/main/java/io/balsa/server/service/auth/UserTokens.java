@@ -20,11 +20,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The tokens of users who have logged in.
+/// Issues and verifies the tokens of logged-in users.
 ///
-/// They are JSON web tokens (RFC 7519), signed with a secret that all members share. So each member
-/// knows those of all others, and keeps nothing for them. Clients log in again when a token is
-/// over.
+/// They are JSON Web Tokens (RFC 7519), signed with a key that all members share, so any member can
+/// verify any other's tokens without keeping state. Clients log in again when a token expires.
 public final class UserTokens {
     /// As in etcd.
     private static final Duration LIFE = Duration.ofMinutes(5);
@@ -35,13 +34,13 @@ public final class UserTokens {
     private static final String NAME = "username";
     private static final String REVISION = "revision";
 
-    /// Only tokens that were made here are remembered, each for at most [#LIFE].
+    /// Only valid tokens are cached, each for at most [#LIFE].
     private static final int REMEMBERED_MAX = 10_000;
 
     private final Map<String, Known> verified = new ConcurrentHashMap<>();
     private final Clock clock;
 
-    /// @param key with which the token was verified
+    /// @param key the key that the token was verified with
     private record Known(Bytes key, Principal.User user, long endMillis) {}
 
     public UserTokens() {
@@ -59,7 +58,7 @@ public final class UserTokens {
         return Bytes.owning(key);
     }
 
-    /// A new token for a user who has proved to know the password. `state` must have a key.
+    /// A new token for a user whose password has been verified. `state` must have a signing key.
     public String create(AuthState state, User user) {
         return JWT.create()
                 .withClaim(NAME, user.name())
@@ -68,8 +67,8 @@ public final class UserTokens {
                 .sign(algorithm(state));
     }
 
-    /// The user of a token. Null if the token was not made here or is over, or if the user was
-    /// deleted or got another password since.
+    /// The user of a token. Null if this cluster did not issue the token, if it has expired, or if
+    /// the user has since been deleted or changed password.
     public Principal.@Nullable User user(AuthState state, String token) {
         var known = verified.get(token);
         if (known == null || !known.key.equals(state.tokenKey())) {
@@ -101,12 +100,12 @@ public final class UserTokens {
             verified.put(token, known);
             return known;
         } catch (RuntimeException _) {
-            // The library declares one exception, and throws others, too.
+            // The library throws more than the one exception that it declares.
             return null;
         }
     }
 
-    /// The library would parse the JSON of a token before it looks at the signature.
+    /// The library would parse a token's JSON before verifying its signature.
     private static boolean isSigned(AuthState state, String token) {
         var dot = token.lastIndexOf('.');
         var signature = algorithm(state).sign(token.substring(0, Math.max(0, dot)).getBytes(UTF_8));

@@ -13,8 +13,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 
-/// Backups of one member, with the time in their names: `member-1-20261220T180000Z.db`. Other files
-/// in the folder are left alone.
+/// The backups of one member, with timestamps in their names: `member-1-20261220T180000Z.db`. Other
+/// files in the directory are ignored.
 final class BackupFolder {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -25,13 +25,13 @@ final class BackupFolder {
     private final Path folder;
     private final String prefix;
 
-    /// @param member the id of the member, because several may use the same folder
+    /// @param member the member id, because several members may share the directory
     BackupFolder(Path folder, long member) {
         this.folder = folder;
         this.prefix = "member-" + member + "-";
     }
 
-    /// Saves a backup. The file appears when it is complete and on the disk.
+    /// Saves a backup. The file appears only when it is complete and durable.
     Path save(Instant now, FileDisk.Content content) throws IOException {
         Files.createDirectories(folder);
         var file = folder.resolve(prefix + TIME.format(now) + SUFFIX);
@@ -62,7 +62,7 @@ final class BackupFolder {
         }
     }
 
-    /// Null if it is no backup of this member.
+    /// Null if the file is not a backup of this member.
     private @Nullable Instant timeOf(Path file) {
         var name = file.getFileName().toString();
         if (!name.startsWith(prefix) || !name.endsWith(SUFFIX)) {

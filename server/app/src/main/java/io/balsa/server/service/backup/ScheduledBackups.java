@@ -23,11 +23,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// Saves the store regularly, and deletes old backups. Each one includes every write that was
-/// acknowledged before it began, so there is none while the group has no leader.
+/// Backs up the store periodically, and deletes old backups. Each backup includes every write that
+/// was acknowledged before it started, so none is taken while the cluster has no leader.
 ///
-/// The time of the newest file counts, so a restart changes nothing. After a failure, the next
-/// attempt comes a minute later.
+/// The schedule follows the timestamp of the newest file, so restarts do not affect it. A failed
+/// backup is retried after a minute.
 public final class ScheduledBackups {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final long BETWEEN_LOOKS_SECONDS = 60;
@@ -40,12 +40,12 @@ public final class ScheduledBackups {
     private final SortSpace sorting;
     private volatile @Nullable Instant newest;
 
-    // Only used by tasks of the clock.
+    // Confined to the scheduler thread.
     private boolean isBusy;
 
-    /// When to save, and what to keep.
+    /// The backup schedule and retention.
     ///
-    /// @param folder the folder for the files, created if necessary
+    /// @param folder the backup directory, created if necessary
     /// @param keptMax how many files to keep
     public record Schedule(Path folder, Duration interval, int keptMax) {}
 
@@ -58,9 +58,9 @@ public final class ScheduledBackups {
         this.sorting = sorting;
     }
 
-    /// Starts the schedule, which ends when the clock stops.
+    /// Starts the schedule, which runs until the scheduler shuts down.
     ///
-    /// @param cluster the id of the cluster, which the files name
+    /// @param cluster the cluster id, which is recorded in the files
     public static ScheduledBackups start(
             Schedule schedule,
             ReplicatedStore store,
@@ -96,7 +96,7 @@ public final class ScheduledBackups {
                                 clock);
     }
 
-    /// A backup of the future is there after the clock was set back. It counts as none.
+    /// A backup dated in the future means that the clock was set back. It is ignored.
     private boolean isDue(Instant now) {
         try {
             newest = folder.newest();
@@ -133,7 +133,7 @@ public final class ScheduledBackups {
         var origin = failure.getCause();
         var cause = origin == null ? failure : origin;
         LOG.warn(
-                "no backup in {}: {}: {}",
+                "backup to {} failed: {}: {}",
                 schedule.folder,
                 cause.getClass().getSimpleName(),
                 String.valueOf(cause.getMessage()));

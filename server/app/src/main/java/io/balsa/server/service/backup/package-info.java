@@ -1,4 +1,4 @@
-/// Regular backups into a folder. Start with [io.balsa.server.service.backup.ScheduledBackups].
+/// Scheduled backups to a directory. Start with [ScheduledBackups].
 @NullMarked
 package io.balsa.server.service.backup;
 

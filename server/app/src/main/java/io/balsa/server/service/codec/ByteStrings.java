@@ -36,7 +36,7 @@ public final class ByteStrings {
         return bytes.isEmpty() ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(bytes.array());
     }
 
-    /// Gets the array of a byte string, if it has a single one without other content.
+    /// Captures the backing array of a byte string, if it consists of exactly one whole array.
     private static final class Taker extends ByteOutput {
         byte @Nullable [] whole;
 

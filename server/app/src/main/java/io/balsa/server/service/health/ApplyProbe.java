@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Checks that the apply thread is not stuck, with a local read. Callers that come during a check
-/// share it. Thread-safe.
+/// Checks with a local read that the apply thread is not stuck. Concurrent callers share one check.
+/// Thread-safe.
 public final class ApplyProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -33,7 +33,7 @@ public final class ApplyProbe {
         this.timeout = timeout;
     }
 
-    /// What is wrong, or nothing. Completes within three seconds, never exceptionally.
+    /// The problem, or empty if healthy. Completes within three seconds, never exceptionally.
     public synchronized CompletableFuture<Optional<String>> problem() {
         if (latest.isDone()) {
             var stuck =

@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Checks that the disk of the data directory works, by writing a byte durably.
+/// Checks the data directory's disk by writing one byte durably.
 ///
-/// A full disk counts as working, because reads continue and a restart would not make room.
+/// A full disk counts as healthy, because reads still work and a restart would not free space.
 ///
-/// Writes at most once a second and never twice at a time. Other callers get the latest result. A
-/// disk that hangs counts as broken.
+/// It writes at most once per second and never concurrently; other callers get the latest result. A
+/// hung disk counts as failed.
 public final class DiskProbe {
     private static final String FILE = "PROBE";
     private static final long FRESH_NANOS = SECONDS.toNanos(1);
@@ -29,7 +29,7 @@ public final class DiskProbe {
 
     private final Path file;
 
-    // Protected by the lock of this object.
+    // Guarded by this.
     private @Nullable CompletableFuture<Optional<String>> latest;
     private long begun;
 
@@ -38,7 +38,8 @@ public final class DiskProbe {
         this.file = folder.resolve(FILE);
     }
 
-    /// What is wrong with the disk, or nothing. Completes within two seconds, never exceptionally.
+    /// The problem with the disk, or empty if healthy. Completes within two seconds, never
+    /// exceptionally.
     public CompletableFuture<Optional<String>> problem() {
         return current()
                 .copy()

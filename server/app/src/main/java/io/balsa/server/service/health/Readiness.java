@@ -16,7 +16,8 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /// Checks whether this member can serve a linearizable read now, by serving one.
 ///
-/// Callers that come during a check share it. `grpc.health.v1` has regular checks of its own.
+/// Concurrent callers share one check. `grpc.health.v1` reports the result of a separate periodic
+/// check.
 public final class Readiness {
     private static final long LOOK_MILLIS = 250;
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -26,7 +27,7 @@ public final class Readiness {
 
     private volatile boolean isReady;
 
-    // Protected by the lock of this object.
+    // Guarded by this.
     private @Nullable CompletableFuture<Report> underWay;
 
     public Readiness(ReplicatedStore store) {
@@ -36,8 +37,8 @@ public final class Readiness {
 
     /// The result of a check.
     ///
-    /// @param error why it is not ready; null if it is
-    /// @param checkedAtMillis when the check ended, in milliseconds since 1970
+    /// @param error why the member is not ready; null if it is
+    /// @param checkedAtMillis when the check completed, in epoch milliseconds
     public record Report(
             boolean isReady, long latencyNanos, @Nullable String error, long checkedAtMillis) {}
 
@@ -45,7 +46,7 @@ public final class Readiness {
         return health.getHealthService();
     }
 
-    /// Starts the regular checks for `grpc.health.v1`.
+    /// Starts the periodic check for `grpc.health.v1`.
     public void follow(ScheduledExecutorService clock) {
         var _ = clock.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, MILLISECONDS);
     }
@@ -59,7 +60,7 @@ public final class Readiness {
         }
     }
 
-    /// The result of the latest regular check.
+    /// The result of the latest periodic check.
     public boolean isReady() {
         return isReady;
     }
@@ -104,7 +105,7 @@ public final class Readiness {
         return String.valueOf(FailureCauses.of(failure).getMessage());
     }
 
-    /// The member is about to shut down.
+    /// Reports `NOT_SERVING` from now on, because the member is shutting down.
     public void end() {
         health.enterTerminalState();
     }

@@ -8,22 +8,21 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.concurrent.ScheduledExecutorService;
 
-/// On the leader: puts into the log what is due of the leases, so that those whose time is over are
-/// revoked.
+/// On the leader, proposes the lease checkpoints that are due, which revokes expired leases.
 final class LeaseExpiryTask {
     private static final long PERIOD_MILLIS = 50;
 
-    /// Leases in one entry of the log, so that other commands need not wait for long.
+    /// The maximum number of leases per log entry, so that other commands are not delayed for long.
     private static final int BATCH_MAX = 500;
 
-    /// Entries that may be on their way.
+    /// The maximum number of entries in flight.
     private static final int ENTRIES_MAX = 8;
 
     private final ReplicatedStore store;
     private final LeaseClock leases;
     private final ScheduledExecutorService tasks;
 
-    /// Only used by tasks.
+    /// Confined to the scheduler thread.
     private int entries;
 
     private LeaseExpiryTask(
@@ -33,7 +32,7 @@ final class LeaseExpiryTask {
         this.tasks = tasks;
     }
 
-    /// Goes on until `tasks` stop.
+    /// Runs until `tasks` shuts down.
     static void start(ReplicatedStore store, LeaseClock leases, ScheduledExecutorService tasks) {
         var expiry = new LeaseExpiryTask(store, leases, tasks);
         var _ =

@@ -12,10 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
-/// Keeps one user from taking all leases that the cluster may have. Thread-safe.
+/// Keeps one user from exhausting the cluster's lease limit. Thread-safe.
 ///
-/// The store does not record who has granted a lease. So each member counts those that were granted
-/// through it since it started, and allows a user an eighth of the limit: less than all of it even
+/// The store does not record who granted a lease. So each member counts the leases granted through
+/// it since startup, and allows each user an eighth of the limit, which is less than the whole even
 /// with seven members.
 final class LeaseQuota {
     private static final int SHARES = 8;
@@ -27,8 +27,8 @@ final class LeaseQuota {
     private final LongSupplier nanoClock;
     private final Map<String, Granted> byUser = new ConcurrentHashMap<>();
 
-    /// @param leasesMax of the cluster
-    /// @param exists does the lease with this id still exist?
+    /// @param leasesMax the cluster's limit
+    /// @param exists whether the lease with an id still exists
     LeaseQuota(int leasesMax, LongPredicate exists, LongSupplier nanoClock) {
         this.userLeasesMax = Math.max(1, leasesMax / SHARES);
         this.exists = exists;
@@ -41,8 +41,8 @@ final class LeaseQuota {
         if (granted != null && !granted.hasRoom()) {
             throw RequestFailure.refused(
                     FailureCategory.OVERLOADED,
-                    ("too many leases: a user may have %d from one member, an eighth of"
-                                    + " limits.leases_max")
+                    ("too many leases: a user may be granted %d per member, an eighth"
+                                    + " of limits.leases_max")
                             .formatted(userLeasesMax));
         }
     }
@@ -53,7 +53,7 @@ final class LeaseQuota {
         }
     }
 
-    /// The leases of one user, and some that have ended since the last sweep.
+    /// The leases of one user, including any that expired since the last sweep.
     private final class Granted {
         private final Set<Long> ids = new HashSet<>();
         private int sweepSize = SWEEP_SIZE_MIN;

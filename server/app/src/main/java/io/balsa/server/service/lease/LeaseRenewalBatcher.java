@@ -23,14 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 
-/// Renews leases: all that clients request within some milliseconds with one read and one entry of
-/// the log.
+/// Batches lease renewals: all that arrive within a few milliseconds share one read and one log
+/// entry.
 ///
-/// So a renewal is as durable as a write, and every member knows of it. The entry names no
-/// principals. The linearizable read before it checks their permissions, and keeps leases that do
-/// not exist out of the log.
+/// A renewal is therefore as durable as a write, and known to every member. The entry names no
+/// principals. The linearizable read before it checks their permissions, and keeps nonexistent
+/// leases out of the log.
 final class LeaseRenewalBatcher {
-    /// A renewal is not urgent, and an entry costs more than a lease in it.
+    /// Renewals are not urgent, and an entry costs more than one more lease in it.
     private static final long GATHER_MILLIS = 10;
 
     private static final int BATCH_LEASES = 5_000;
@@ -45,9 +45,9 @@ final class LeaseRenewalBatcher {
     private record Renewal(
             Principal principal, List<Long> ids, CompletableFuture<StoreAnswer> result) {}
 
-    /// What the read has found.
+    /// The result of the read.
     ///
-    /// @param problems for each renewal of the batch
+    /// @param problems one per renewal in the batch
     /// @param existing the leases to renew
     private record Checked(long revision, List<Optional<Problem>> problems, List<Long> existing) {}
 

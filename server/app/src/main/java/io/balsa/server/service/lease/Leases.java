@@ -39,27 +39,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
-/// The leases of the group, for clients of this member. Every member accepts every request.
-///
-/// Its methods create the requests for all APIs.
+/// Creates lease requests for all APIs. Every member accepts every request.
 public final class Leases {
     /// As in etcd: 285 years.
     private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
-    /// So many keys of a lease are read at a time.
+    /// How many keys of a lease are read at a time.
     private static final int FEW = 1_000;
 
-    /// The leases of a renewal that the audit log names.
+    /// How many leases of a renewal the audit log lists.
     private static final int LOGGED_MAX = 8;
 
-    /// Whoever knows a lease without keys can revoke it, so the list is for those who may read
-    /// everything.
+    /// Anyone who knows the id of a lease without keys can revoke it, so listing requires
+    /// permission to read all keys.
     private static final Requirement TO_LIST = Requirement.toRead(KeyRange.ALL);
 
-    /// The pause before the next step of a revocation, if there was no memory for it.
+    /// The delay before retrying a step of a revocation that was rejected for lack of memory.
     private static final long STEP_DELAY_MILLIS = 50;
 
-    /// For a minute.
+    /// One minute of retries.
     private static final int STEP_TRIES_MAX = 1_200;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -73,8 +71,9 @@ public final class Leases {
 
     /// The limits for leases.
     ///
-    /// @param ttlMillisMin shorter leases get this TTL, because they would not survive an election
-    /// @param leasesMax the largest number of leases of the group
+    /// @param ttlMillisMin shorter TTLs are raised to this, because they would not survive an
+    ///   election
+    /// @param leasesMax the maximum number of leases in the cluster
     public record Limits(long ttlMillisMin, int leasesMax) {
         /// Enough for an election and a renewal, as in etcd.
         public static Limits of(long electionNanos, int leasesMax) {
@@ -82,15 +81,15 @@ public final class Leases {
         }
     }
 
-    /// A lease as it is now.
+    /// The current state of a lease.
     ///
-    /// @param remainingMillis until it ends, if it is not renewed
+    /// @param remainingMillis until it expires, unless it is renewed
     /// @param keys empty unless they were requested
     public record Status(long ttlMillis, long remainingMillis, List<Bytes> keys) {
         private static final int SMALL_KEYS_MAX = 16;
         private static final int SMALL_KEY_BYTES_MAX = 4 << 10;
 
-        /// Is it encoded within microseconds?
+        /// Whether it can be encoded within microseconds.
         public boolean isSmall() {
             return keys.size() <= SMALL_KEYS_MAX
                     && keys.stream().allMatch(key -> key.size() <= SMALL_KEY_BYTES_MAX);
@@ -110,7 +109,7 @@ public final class Leases {
         this.quota = new LeaseQuota(limits.leasesMax(), clock::contains, System::nanoTime);
     }
 
-    /// Serves leases, and has those revoked that have expired.
+    /// Starts serving leases and revoking expired ones.
     ///
     /// @param tasks runs short tasks until the member stops
     public static Leases start(
@@ -122,7 +121,7 @@ public final class Leases {
         return new Leases(requests, clock, limits, tasks);
     }
 
-    /// The shortest TTL, in milliseconds.
+    /// The minimum TTL, in milliseconds.
     public long ttlMillisMin() {
         return limits.ttlMillisMin();
     }
@@ -156,7 +155,7 @@ public final class Leases {
                 });
     }
 
-    /// An id for a new lease. It is positive, and nobody can guess it: whoever knows a lease
+    /// A new lease id. It is positive and unguessable, because anyone who knows the id of a lease
     /// without keys can revoke it.
     public static long newId() {
         return RANDOM.nextLong(1, Long.MAX_VALUE);
@@ -174,8 +173,8 @@ public final class Leases {
                                 .thenCompose(answer -> finish(call, id, answer)));
     }
 
-    /// A lease with very many keys ends in several steps. The leader takes them as well, so the
-    /// lease may be gone before the next one.
+    /// A lease with very many keys is revoked in several steps. The leader takes these steps too,
+    /// so the lease may be gone before the next one.
     private CompletableFuture<StoreAnswer> finish(Caller caller, long id, StoreAnswer last) {
         if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
             return completedFuture(last);
@@ -192,7 +191,7 @@ public final class Leases {
                                 : failedFuture(RequestFailure.afterWrite(failure)));
     }
 
-    /// The lease has ended already, so its client is told to try again only after a long time.
+    /// The lease is already revoked, so this retries for a long time before it reports an error.
     private CompletableFuture<StoreAnswer> nextStep(Caller caller, long id, int tries) {
         return store.execute(caller, new RevokeLease(id))
                 .exceptionallyComposeAsync(
@@ -216,9 +215,9 @@ public final class Leases {
                                 ids.stream().limit(LOGGED_MAX).map(Long::toHexString).toList()));
     }
 
-    /// What is known of something at some revision.
+    /// A value as of some revision.
     ///
-    /// @param value null if there is no such thing
+    /// @param value null if it does not exist
     public record Found<T extends @Nullable Object>(long term, long revision, T value) {}
 
     /// A lease, or null if there is none.
@@ -276,7 +275,7 @@ public final class Leases {
         return new Status(first.ttlMillis(), first.remainingMillis(), keys);
     }
 
-    /// The ids of all leases, those that expire first at the beginning.
+    /// The ids of all leases, in order of expiry.
     public Request<Found<List<Long>>> list() {
         return Request.of(this::list).requiring(TO_LIST);
     }
@@ -288,9 +287,9 @@ public final class Leases {
                                 () -> new Found<>(found.term(), found.revision(), clock.ids())));
     }
 
-    /// Some leases of the cluster.
+    /// A subset of the cluster's leases.
     ///
-    /// @param total how many there are in all
+    /// @param total the number of all leases
     public record Some(int total, Map<Long, Status> leases) {}
 
     /// The first leases of [#list], each with its first keys.

@@ -1,8 +1,8 @@
 /// Leases, for all APIs.
 ///
-/// Start at [Leases], which grants, renews and revokes them. The store holds them, and knows no
-/// time. A `LeaseClock` knows when each one ends, by this member's clock. On the leader,
-/// [LeaseExpiryTask] has those revoked whose time is over.
+/// Start with [Leases], which grants, renews and revokes them. The store holds them but has no
+/// clock; a `LeaseClock` tracks their expiry by this member's clock. On the leader,
+/// [LeaseExpiryTask] revokes those that have expired.
 @NullMarked
 package io.balsa.server.service.lease;
 

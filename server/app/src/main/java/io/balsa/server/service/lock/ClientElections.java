@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Elections among clients of the group. An election is a lock whose holder, the leader, has a
-/// value that all others can read.
+/// Leader elections among the cluster's clients. An election is a lock whose holder, the leader,
+/// publishes a value that all others can read.
 ///
 /// Its requests fail with a [RequestFailure] or a [LockFailure].
 public final class ClientElections {
@@ -45,12 +45,12 @@ public final class ClientElections {
 
     /// The leader's key at some revision of the store.
     ///
-    /// @param term of the leader of the group
+    /// @param term the Raft term
     public record Leader(long term, long revision, KeyValue pair) {}
 
-    /// Waits until the client leads.
+    /// Waits until the client is the leader.
     ///
-    /// @param lease 0 grants one of [LockAttempt#TTL_MILLIS], which nobody renews
+    /// @param lease 0 grants a lease of [LockAttempt#TTL_MILLIS], which is never renewed
     public Request<LockHolder> campaign(Bytes name, Bytes value, long lease) {
         return locks.acquire(name, value, lease);
     }
@@ -69,7 +69,7 @@ public final class ClientElections {
                 });
     }
 
-    /// Lets another client lead. Does nothing if this one does not lead any more.
+    /// Gives up leadership. Does nothing if this client is no longer the leader.
     ///
     /// @param key of the [LockHolder]
     /// @param createRevision of the [LockHolder]
@@ -87,7 +87,7 @@ public final class ClientElections {
         return requests.write(new Txn(List.of(isSame), List.of(operation), List.of()), null);
     }
 
-    /// The present leader.
+    /// The current leader.
     public Request<Leader> leader(Bytes name) {
         return first(Locks.queue(name))
                 .map(answer -> {
@@ -99,7 +99,7 @@ public final class ClientElections {
                 });
     }
 
-    /// Shows the leader, and then every change of the leader and its value, until the call is
+    /// Reports the leader, and then every change of the leader or its value, until the call is
     /// cancelled.
     public Request<ElectionObservation> observe(Bytes name, ElectionObservation.Observer observer) {
         var queue = Locks.queue(name);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Tells an [LockAttempt] once when one of some keys was deleted, or may have been.
+/// Notifies a [LockAttempt] once when one of the watched keys was, or may have been, deleted.
 final class DeletionWatch implements WatchClient {
     private final LockAttempt acquisition;
     private final AtomicBoolean isOver = new AtomicBoolean();
@@ -27,7 +27,7 @@ final class DeletionWatch implements WatchClient {
         this.acquisition = acquisition;
     }
 
-    /// @param revision the first at which a deletion counts
+    /// @param revision the first revision at which a deletion counts
     void start(WatchHub hub, Object owner, List<Bytes> keys, long revision) {
         var opened = hub.open(this, owner, this, _ -> null);
         stream = opened;
@@ -41,9 +41,9 @@ final class DeletionWatch implements WatchClient {
         }
     }
 
-    /// Ends the watch, unless that has already happened.
+    /// Cancels the watch, unless it has already ended.
     ///
-    /// @return has it ended now?
+    /// @return whether this call ended it
     boolean end() {
         if (!isOver.compareAndSet(false, true)) {
             return false;

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/// Follows the leaders of an election.
+/// Observes the leaders of an election.
 ///
-/// It reads who leads, and watches that key until it is deleted. Then it reads again. So it does
-/// not hear of the other candidates. Without a leader, it watches for the first candidate.
+/// It reads the current leader, watches that key until it is deleted, and then reads again, so it
+/// gets no events for other candidates. If there is no leader, it watches for the first candidate.
 public final class ElectionObservation implements WatchClient {
-    /// Receives the leaders. All calls come one at a time, and must not block.
+    /// Receives the leaders. Calls are serialized, and must not block.
     public interface Observer {
-        /// Can it receive more? It misses nothing while it cannot.
+        /// Whether it can accept more. It misses nothing while it cannot.
         boolean isReady();
 
-        /// It must run `listener` whenever it can receive more again.
+        /// Registers a listener to run whenever it becomes ready again.
         void onReady(Runnable listener);
 
         void onLeader(Leader leader);
@@ -47,7 +47,7 @@ public final class ElectionObservation implements WatchClient {
     private volatile @Nullable WatchStream stream;
     private volatile boolean isOver;
 
-    /// How many watches there were; the last one counts if it is [#watch].
+    /// The number of watches created so far. The last one is active if it equals [#watch].
     private long watches;
 
     private volatile long watch = NO_WATCH;
@@ -66,13 +66,13 @@ public final class ElectionObservation implements WatchClient {
         read();
     }
 
-    /// Ends the observation without telling the observer.
+    /// Ends the observation without notifying the observer.
     void close() {
         isOver = true;
         onStream(WatchStream::close);
     }
 
-    /// There is no stream if the member has stopped before.
+    /// There is no stream if the member had already stopped.
     private void onStream(Consumer<WatchStream> action) {
         var opened = stream;
         if (opened != null) {
@@ -165,7 +165,7 @@ public final class ElectionObservation implements WatchClient {
 
     @Override
     public void onStopped() {
-        end(RequestFailure.refused(FailureCategory.STOPPED, "this member stops"));
+        end(RequestFailure.refused(FailureCategory.STOPPED, "this member is shutting down"));
     }
 
     @Override

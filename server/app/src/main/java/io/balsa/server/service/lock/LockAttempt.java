@@ -32,18 +32,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// A client that waits for a lock.
+/// One client's attempt to acquire a lock.
 ///
-/// It writes a key into the queue of the lock, and looks which key is before it. If there is one,
-/// it waits until that key or its own is deleted, and looks again.
+/// It writes a key into the lock's queue and finds its predecessor. If there is one, it waits until
+/// that key or its own is deleted, and checks again.
 ///
-/// Each request writes the key anew, also if the client had asked before. The key's mod revision
-/// then says which request was the last, and an earlier one that ends late cannot delete the key.
+/// Every request rewrites the key, even if the client is already queued. The key's mod revision
+/// then identifies the latest request, so an earlier one that ends late cannot delete the key.
 public final class LockAttempt {
     /// As in etcd.
     public static final long TTL_MILLIS = SECONDS.toMillis(60);
 
-    /// Whoever looks for its place reads the keys of all others, each of which has the name in it.
+    /// Finding a predecessor reads the keys of all waiters, each of which contains the name.
     private static final int NAME_BYTES_MAX = 1_024;
 
     /// The approximate memory of a waiting client, in addition to its key and its call.
@@ -52,7 +52,7 @@ public final class LockAttempt {
     private final Locks locks;
     private final Call call;
 
-    /// For what a cancellation must not drop: a write that has begun, and the deletion of its key.
+    /// For work that cancellation must not drop: a write in flight, and the deletion of its key.
     private final Call detached;
 
     private final CompletableFuture<LockHolder> holder = new CompletableFuture<>();
@@ -63,20 +63,20 @@ public final class LockAttempt {
     private long lease;
     private boolean isOwnLease;
 
-    // Protected by the lock of this object.
+    // Guarded by this.
     private boolean hasLeft;
     private long createRevision;
 
-    /// Of the key as this request wrote it; 0 before that.
+    /// The key's mod revision as this request wrote it; 0 before that.
     private long modRevision;
 
-    /// Must the key be deleted if the client leaves? Not if the client asks again for a lock that
-    /// it holds.
+    /// Whether to delete the key if the client leaves. False if the client is re-acquiring a lock
+    /// that it holds.
     private boolean isDeletedOnLeave;
 
     private @Nullable DeletionWatch watch;
 
-    /// @param call of the client, of whose request this keeps only the key while the client waits
+    /// @param call the client's call. Only the key of its request is retained while it waits
     LockAttempt(Locks locks, Call call) {
         this.locks = locks;
         this.call = call;
@@ -88,7 +88,7 @@ public final class LockAttempt {
         return holder;
     }
 
-    /// The client does not wait any more, or did not get the answer.
+    /// Abandons the attempt: the client has stopped waiting, or did not get the response.
     void cancel() {
         holder.completeExceptionally(RequestFailure.cancelled());
         leave();
@@ -99,7 +99,7 @@ public final class LockAttempt {
             fail(
                     RequestFailure.refused(
                             FailureCategory.INVALID,
-                            "a name of a lock or an election may have %d bytes"
+                            "a lock or election name may have at most %d bytes"
                                     .formatted(NAME_BYTES_MAX)));
             return;
         }
@@ -120,7 +120,7 @@ public final class LockAttempt {
 
     /// Writes the key.
     ///
-    /// @param present the key as it is; null if it does not exist
+    /// @param present the key's current state; null if it does not exist
     private void write(Bytes value, @Nullable KeyValue present) {
         if (hasLeft()) {
             return;
@@ -158,7 +158,7 @@ public final class LockAttempt {
         look(Consistency.LOCAL); // This member has applied the write.
     }
 
-    /// Finds the client's key and the one before it.
+    /// Finds the client's key and its predecessor.
     private void look(Consistency consistency) {
         var queue = Bytes.owning(Arrays.copyOf(key.array(), queueBytes));
         var untilOwn = new RevisionFilter(Span.ANY, new Span(0, createRevision));
@@ -206,11 +206,12 @@ public final class LockAttempt {
             fail(
                     RequestFailure.refused(
                             FailureCategory.OVERLOADED,
-                            "too many clients of this member wait, or have streams: ask another"));
+                            "too many waiting clients or open streams on this member: try"
+                                    + " another member"));
         }
     }
 
-    /// The key before this one, or this one, was deleted.
+    /// This key or its predecessor was deleted.
     void onDeletion() {
         look(Consistency.LINEARIZABLE);
     }
@@ -219,12 +220,13 @@ public final class LockAttempt {
         fail(RequestFailure.refused(FailureCategory.NO_LEADER, "this member has lost its leader"));
     }
 
-    /// The member stops. The client can ask another one, and keeps its place in the queue.
+    /// The member is shutting down. The client keeps its place in the queue, and can retry on
+    /// another member.
     void onStopped() {
         synchronized (this) {
             isDeletedOnLeave = false;
         }
-        fail(RequestFailure.refused(FailureCategory.STOPPED, "this member stops"));
+        fail(RequestFailure.refused(FailureCategory.STOPPED, "this member is shutting down"));
     }
 
     void fail(Throwable reason) {
@@ -262,7 +264,7 @@ public final class LockAttempt {
         }
     }
 
-    /// Goes on with the answer, or fails.
+    /// Continues with the result, or fails the attempt.
     private void then(CompletableFuture<StoreAnswer> question, Consumer<StoreAnswer> next) {
         var _ =
                 question.whenComplete((answer, failure) -> {

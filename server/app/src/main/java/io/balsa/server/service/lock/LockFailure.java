@@ -1,6 +1,6 @@
 package io.balsa.server.service.lock;
 
-/// Why a client does not hold a lock, or does not lead. The messages are etcd's.
+/// Why a client does not hold a lock or is not the leader. The messages are etcd's.
 public final class LockFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -8,12 +8,12 @@ public final class LockFailure extends Exception {
         super(message, null, false, false);
     }
 
-    /// The client's key was deleted while it waited, usually because its lease has ended.
+    /// The client's key was deleted while it waited, usually because its lease expired.
     static LockFailure lostKey() {
         return new LockFailure("mutex: session is expired");
     }
 
-    /// The client does not lead, or not any more.
+    /// The client is not, or is no longer, the leader.
     static LockFailure notLeader() {
         return new LockFailure("election: not leader");
     }

@@ -32,25 +32,25 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// The locks of the group, for clients of this member. Every member accepts every request.
+/// Distributed locks, for clients of this member. Every member accepts every request.
 ///
-/// The clients of a lock form a queue of keys. Each key consists of the name of the lock, a slash,
-/// and the client's lease, and it ends with that lease. The client whose key was created first
-/// holds the lock. Every other client waits until the key before its own is deleted, so the end of
-/// a key wakes one client. etcd's clients use the same keys.
+/// The clients of a lock form a queue of keys. Each key is the lock name, a slash and the client's
+/// lease id, and is attached to that lease. The client whose key was created first holds the lock.
+/// Every other client waits until its predecessor's key is deleted, so each deletion wakes one
+/// client. etcd's clients use the same keys.
 ///
 /// Its requests fail with a [RequestFailure] or a [LockFailure].
 public final class Locks {
-    /// How long clients wait without a leader. Then they can ask another member.
+    /// How long clients keep waiting without a leader before they fail and can try another member.
     private static final long NO_LEADER_NANOS_MAX = SECONDS.toNanos(10);
 
     private static final long LOOK_MILLIS = 500;
 
-    /// The time between two attempts to delete the key or the lease of a client that has left.
+    /// The delay between attempts to delete the key or lease of a client that has left.
     private static final long REPEAT_MILLIS = 1_000;
 
-    /// The memory for these attempts while there is no quorum. Beyond it, keys stay until their
-    /// leases end.
+    /// The memory for these retries while there is no quorum. Beyond it, keys stay until their
+    /// leases expire.
     private static final int REPEATED_BYTES_MAX = 16 << 20;
 
     /// The approximate memory of an attempt, without its key.
@@ -89,11 +89,11 @@ public final class Locks {
         return locks;
     }
 
-    /// Waits for a lock, until the call is cancelled. All requests with the same lease are one
-    /// client, which keeps its place in the queue when it sends another.
+    /// Waits for a lock until the call is cancelled. Requests with the same lease count as one
+    /// client, which keeps its place in the queue when it retries.
     ///
-    /// @param value what the key of the client contains
-    /// @param lease 0 grants one of [LockAttempt#TTL_MILLIS], which nobody renews
+    /// @param value the value of the client's key
+    /// @param lease 0 grants a lease of [LockAttempt#TTL_MILLIS], which is never renewed
     public Request<LockHolder> acquire(Bytes name, Bytes value, long lease) {
         var queue = queue(name);
         return Request.of(
@@ -107,14 +107,14 @@ public final class Locks {
                 .loggedAs(AuditEvent.change("lock", name));
     }
 
-    /// Gives a lock to the next client.
+    /// Releases a lock.
     ///
     /// @param key of the [LockHolder]
     public Request<StoreAnswer> release(Bytes key) {
         return requests.write(new DeleteRange(KeyRange.of(key), false), null);
     }
 
-    /// What the keys of a lock begin with.
+    /// The key prefix of a lock.
     static Bytes queue(Bytes name) {
         var bytes = new byte[name.size() + 1];
         name.buffer().get(bytes, 0, name.size());
@@ -122,10 +122,10 @@ public final class Locks {
         return Bytes.owning(bytes);
     }
 
-    /// Deletes the key of a client that does not wait any more, so that others need not wait for
-    /// the end of its lease. Does nothing if the client has asked again.
+    /// Deletes the key of a client that has stopped waiting, so that others need not wait for its
+    /// lease to expire. Does nothing if the client has sent a newer request.
     ///
-    /// @param modRevision of the key when the client had asked
+    /// @param modRevision of the key as the client's request wrote it
     void withdraw(Call call, Bytes key, long modRevision) {
         var isUnchanged = List.of(Compare.unchangedSince(key, modRevision));
         var delete = new DeleteRange(KeyRange.of(key), false);
@@ -133,12 +133,12 @@ public final class Locks {
         repeat(() -> call.run(requests.writeIdempotent(txn)), key.size());
     }
 
-    /// Ends the lease of a client that has left, and its key with it.
+    /// Revokes the lease of a client that has left, which deletes its key.
     void revoke(Call call, long lease) {
         repeat(() -> call.run(leases.revoke(lease)), 0);
     }
 
-    /// Tries until it succeeds, or until another attempt is useless.
+    /// Retries until it succeeds or fails permanently.
     private void repeat(Supplier<CompletableFuture<StoreAnswer>> attempt, int keyBytes) {
         var bytes = ATTEMPT_BYTES + keyBytes;
         var _ =
@@ -157,7 +157,8 @@ public final class Locks {
                         });
     }
 
-    /// Reads a queue. While too many others read, the client keeps its place and waits.
+    /// Reads a queue. If the member is overloaded, the client keeps its place and the read is
+    /// retried.
     CompletableFuture<StoreAnswer> readInTurn(
             Call call, RangeQuery query, Consistency consistency) {
         return call.run(requests.read(query, consistency))
@@ -173,7 +174,7 @@ public final class Locks {
         return CompletableFuture.runAsync(() -> {}, delayed).thenCompose(_ -> attempt.get());
     }
 
-    /// Is it worth another attempt? Not if this member was removed from the group.
+    /// Whether the failure is transient. It is not if this member was removed from the cluster.
     private boolean isPassing(Throwable failure) {
         return NotAMember.obstacle(store.state()) == null
                 && FailureCauses.of(failure) instanceof RequestFailure known
@@ -185,7 +186,7 @@ public final class Locks {
     }
 
     private void look() {
-        // During an election no leader is known. That alone is no reason.
+        // No leader is known during an election, which alone is no reason to fail.
         if (store.state().leaderContactAgeNanos() > NO_LEADER_NANOS_MAX) {
             waiting.forEach(LockAttempt::onNoLeader);
         }

@@ -1,7 +1,7 @@
 /// Locks and elections, for all APIs.
 ///
-/// Start at [Locks], which describes the queue of a lock. An [LockAttempt] is one client in it.
-/// [ClientElections] are locks whose holder has a value that others can read.
+/// Start with [Locks], which describes the queue of a lock. A [LockAttempt] is one client in it.
+/// [ClientElections] are locks whose holder publishes a value.
 @NullMarked
 package io.balsa.server.service.lock;
 

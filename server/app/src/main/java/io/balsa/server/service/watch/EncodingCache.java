@@ -6,12 +6,12 @@ import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import java.util.IdentityHashMap;
 
-/// Remembers the latest encoded events, so that owners which send the same change at about the same
-/// time share its bytes.
+/// Caches recently encoded events, so that owners that send the same change at about the same time
+/// share its bytes.
 final class EncodingCache implements EventEncoder {
     private static final long BYTES_MAX = 4 << 20;
 
-    /// About what an entry needs in addition to the encoded event.
+    /// The approximate overhead of a cache entry.
     private static final int ENTRY_BYTES = 256;
 
     private final EventEncoder encoder;

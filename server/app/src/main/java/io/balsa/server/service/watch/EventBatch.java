@@ -10,7 +10,7 @@ import java.util.List;
 /// Events that are sent together. All watches of the same keys share them, so they are encoded
 /// once.
 public final class EventBatch {
-    /// Up to this size, the events become one array, which the responses to all watches share.
+    /// Up to this size, the events are joined into one array that all watches' responses share.
     private static final int JOINED_BYTES_MAX = 1 << 20;
 
     private final List<WatchEvent> events;
@@ -40,17 +40,17 @@ public final class EventBatch {
         return selected.isEmpty() ? null : new EventBatch(selected);
     }
 
-    /// About how large the largest revision is for clients.
+    /// The approximate encoded size of the largest revision.
     ///
-    /// @param previous with what the keys were before
+    /// @param previous whether to include the previous key-values
     long revisionBytesMax(boolean previous) {
         return form(previous).revisionBytesMax;
     }
 
-    /// Encodes the next event, so that [#encoded] need not encode all at once.
+    /// Encodes the next event, so that [#encoded] need not encode them all in one step.
     ///
-    /// @param previous with what the keys were before
-    /// @return whether some are left
+    /// @param previous whether to include the previous key-values
+    /// @return whether more events remain
     boolean encodeNext(boolean previous) {
         var form = form(previous);
         if (form.encodedEvents < events.size()) {
@@ -59,9 +59,9 @@ public final class EventBatch {
         return form.encodedEvents < events.size();
     }
 
-    /// The events as clients get them, one after the other. Nobody may change these bytes.
+    /// The encoded events, in order. The bytes must not be modified.
     ///
-    /// @param previous with what the keys were before
+    /// @param previous whether to include the previous key-values
     public List<byte[]> encoded(boolean previous) {
         return form(previous).encoded();
     }
@@ -79,7 +79,7 @@ public final class EventBatch {
         return form;
     }
 
-    /// The events with what the keys were before, or without.
+    /// The encoding of the events, with or without the previous key-values.
     private final class Form {
         final long revisionBytesMax;
         int encodedEvents;

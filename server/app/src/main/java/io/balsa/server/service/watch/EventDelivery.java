@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Sends some consecutive revisions to one group of watches, in small steps.
+/// Sends a run of consecutive revisions to one group of watches, in small steps.
 ///
 /// It first collects the events that some watch wants, and sorts them by key. Then it visits each
-/// watched key or range that has events once, and cuts these out of the sorted list. So it needs
-/// memory for the events and for one batch, however many ranges contain them.
+/// watched key or range that has events once, and slices them out of the sorted list. So it needs
+/// memory only for the events and one batch, however many ranges contain them.
 final class EventDelivery {
-    /// About how many bytes it sends to all watches of the group. A client that is ready has room
-    /// for as much, so the watches of its stream stay together, and can share what is read and
-    /// encoded. A revision is never split.
+    /// Roughly how many bytes one delivery sends across all watches of the group. A ready client
+    /// can accept that much, so the watches of its stream stay together and share reads and
+    /// encodings. A revision is never split.
     private static final long BYTES_MAX = 768 << 10;
 
     /// Receives the events of a watch.
@@ -37,7 +37,7 @@ final class EventDelivery {
     private final Receiver receiver;
     private final Jobs jobs;
 
-    /// In the order of the log while they are collected, then in the order of their keys.
+    /// In log order while they are collected, then in key order.
     private final List<WatchEvent> events = new ArrayList<>();
 
     private long bytes;
@@ -49,13 +49,13 @@ final class EventDelivery {
 
     private @Nullable KeyRange lastRange;
 
-    /// The last batch, and where it was cut out: overlapping ranges often have the same events.
+    /// The last batch and its bounds, because overlapping ranges often have the same events.
     private @Nullable EventBatch batch;
 
     private int batchFrom;
     private int batchEnd;
 
-    /// @param revisions at least one, beginning with the group's next
+    /// @param revisions at least one, starting at the group's next revision
     EventDelivery(
             WatcherGroup group,
             List<RevisionChanges> revisions,
@@ -85,7 +85,7 @@ final class EventDelivery {
         var changes = revisions.get(revisionIndex).list();
         var event = new WatchEvent(changes.get(changeIndex++), events.size(), encoder);
         var size = event.bytes(false);
-        // Over the limit, counting the watches would be too slow, and is of no use.
+        // Once over the limit, counting the watches would be slow and pointless.
         var watchers = bytes >= BYTES_MAX ? 1 : group.count(event.key(), BYTES_MAX / size + 1);
         if (watchers > 0) {
             events.add(event);

@@ -15,25 +15,25 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
-/// Reads changes from the log, and sends them to the watches of one owner.
+/// Reads changes from the change log, and sends them to the watches of one owner.
 ///
-/// Most watches are up to date, and read the end of the log together. Watches that begin in the
-/// past or had a slow client catch up in groups. Each group reads the log by itself, a little in
-/// each round, so it does not delay the others. A paused watch keeps only its next revision, and no
-/// events.
+/// Most watches are up to date ("synced" in etcd), and read the tail of the log together. Watches
+/// that start in the past or had a slow client catch up in groups. Each group reads the log
+/// independently, a little per round, so it does not delay the others. A paused watch keeps only
+/// its next revision, and no events.
 ///
-/// Whatever touches many watches is one of the owner's [Jobs]. Confined to one thread.
+/// Anything that touches many watches runs as one of the owner's [Jobs]. Confined to one thread.
 final class EventDispatcher {
     /// About how many changes a group reads in one round. A revision is never split.
     private static final int ROUND_CHANGES = 1_000;
 
-    /// The most groups that catch up at the same time. Further watches that are far behind wait.
+    /// The maximum number of groups that catch up at once. Other watches that are far behind wait.
     private static final int GROUPS_MAX = 8;
 
-    /// The most waiting watches that one round looks at.
+    /// The maximum number of waiting watches that one round examines.
     private static final int GROUP_WATCHERS_MAX = 10_000;
 
-    /// The keys of [#span] are cut to this length, so that they are cheap to compare.
+    /// The keys of [#span] are truncated to this length, so that they are cheap to compare.
     private static final int SPAN_KEY_BYTES_MAX = 128;
 
     private final KeyChangeLog log;
@@ -49,7 +49,7 @@ final class EventDispatcher {
     private int watchersLeft;
     private int groupsLeft;
 
-    /// @param responseBytesMax a watch that would have to show more of one revision ends
+    /// @param responseBytesMax a watch is cancelled if its events for one revision exceed this
     EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax, Jobs jobs) {
         this.log = log;
         this.encoder = encoder;
@@ -106,7 +106,7 @@ final class EventDispatcher {
         return upToDate.isEmpty() ? null : span;
     }
 
-    /// Sends a watch what it has missed. Then it is up to date.
+    /// Sends a watch the changes that it has missed, until it is up to date.
     void catchUp(Watcher watcher) {
         waiting.add(watcher);
     }
@@ -122,7 +122,7 @@ final class EventDispatcher {
         return upToDate.next - 1;
     }
 
-    /// Has every watch that is not paused reached the end of the log?
+    /// Whether every unpaused watch has reached the end of the log.
     boolean isDone() {
         return behind.isEmpty() && waiting.isEmpty() && (upToDate.isEmpty() || isAtEnd());
     }
@@ -131,7 +131,7 @@ final class EventDispatcher {
         return upToDate.next > log.lastRevision();
     }
 
-    /// Skips the changes before `revision`, which concern no watch that is up to date.
+    /// Skips the changes before `revision`, which match no up-to-date watch.
     void skipTo(long revision) {
         upToDate.next = Math.max(upToDate.next, revision);
     }
@@ -151,8 +151,8 @@ final class EventDispatcher {
         }
     }
 
-    /// Forms groups of the waiting watches: one of those that are close to the end of the log, and
-    /// one of the others, so that the first need not wait for the second.
+    /// Splits the waiting watches into a group that is near the end of the log and a group that is
+    /// far behind, so that the former need not wait for the latter.
     private void regroup() {
         var near = new WatcherGroup(upToDate.next);
         var far = new WatcherGroup(upToDate.next);
@@ -228,8 +228,8 @@ final class EventDispatcher {
         }
     }
 
-    /// Starts to send events, or pauses the watch if its client is not ready. It reads them again
-    /// later.
+    /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
+    /// them again later.
     private void offer(Watcher watcher, EventBatch all, long revision) {
         var options = watcher.options();
         var events = all.select(watcher.next, options.filter());
@@ -254,8 +254,8 @@ final class EventDispatcher {
         }
     }
 
-    /// Takes a watch out of a group whose next changes are compacted. It ends, unless it begins
-    /// after them.
+    /// Removes a watch from a group whose next changes are compacted. The watch is cancelled,
+    /// unless it starts after the compaction.
     private boolean dissolveNext(WatcherGroup group, long compactedRevision) {
         var watcher = group.poll();
         if (watcher == null) {

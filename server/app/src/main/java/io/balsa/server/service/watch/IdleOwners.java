@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The owners that wait for changes. It reads the log once for all of them, so a change costs
-/// nothing for an owner that watches other keys.
+/// The owners that are waiting for changes. It reads the log once for all of them, so a change
+/// costs nothing for an owner that watches other keys.
 ///
-/// An owner is indexed by a single range that spans all its watches. So no owner can make this
-/// shared search expensive.
+/// An owner is indexed by a single range that spans all its watches, so no owner can make this
+/// shared lookup expensive.
 final class IdleOwners {
     /// About how many changes one step reads.
     private static final int STEP_CHANGES = 64;
@@ -47,7 +47,7 @@ final class IdleOwners {
         byKeys.computeIfAbsent(keys, LinkedHashSet::new).add(owner);
     }
 
-    /// Removes an owner if it is idle, and moves it past the changes that did not concern it.
+    /// Removes an owner if it is idle, and advances it past the changes that did not match it.
     void remove(WatchOwner owner) {
         var keys = keysOf.remove(owner);
         if (keys != null) {
@@ -60,7 +60,7 @@ final class IdleOwners {
         return !isEmpty() && next <= log.lastRevision();
     }
 
-    /// Reads the next changes, and wakes the owners that they may concern.
+    /// Reads the next changes, and wakes the owners that they may match.
     void step() {
         try {
             var last = log.lastRevision();

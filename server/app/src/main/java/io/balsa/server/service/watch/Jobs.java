@@ -5,8 +5,9 @@ import java.util.Deque;
 
 /// The work in progress of one owner: a call stack that can be suspended between any two steps.
 ///
-/// What a step starts is finished before its own job continues. So the jobs of an owner never
-/// interleave, and a job can keep a cursor into the owner's watches while other owners are served.
+/// Jobs that a step starts finish before that step's own job continues. So the jobs of an owner
+/// never interleave, and a job can keep a cursor into the owner's watches while other owners are
+/// served.
 final class Jobs {
     /// Work that is done in steps. The cost of a step must not grow with the number of watches.
     interface Job {

@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Predicate;
 
-/// The owners that have work, with the one that has recently used the least time first.
+/// The run queue of owners that have work, ordered by least recent time use.
 ///
 /// Each owner has a token bucket, stored as one number: the time at which its work is paid for.
 /// Work moves that time forward, and an owner whose time lies in the future has to wait.
@@ -14,14 +14,14 @@ final class OwnerQueue {
     /// How long an owner is served before the next one is chosen.
     static final long SLICE_NANOS = 500_000;
 
-    /// The most that one slice is charged. What takes longer is a pause of the JVM or of the
-    /// thread, which is not the owner's fault.
+    /// The maximum charge for one slice. Anything longer is a JVM or scheduling pause, which is not
+    /// the owner's fault.
     private static final long CHARGE_NANOS_MAX = 4 * SLICE_NANOS;
 
     /// About what a request costs outside the hub: the event loop reads it, and sends its response.
     private static final long REQUEST_NANOS = 150_000;
 
-    /// The most credit that an idle owner saves up.
+    /// The maximum credit that an idle owner accumulates.
     private static final long CREDIT_NANOS_MAX = 100_000_000;
 
     private final Queue<WatchOwner> owners =
@@ -30,14 +30,14 @@ final class OwnerQueue {
     private final int price;
     private final Predicate<WatchOwner> hasCompetitors;
 
-    /// @param price an owner with competitors gets one part in so many of the time
+    /// @param price an owner with competitors gets `1 / price` of the time
     OwnerQueue(int price, Predicate<WatchOwner> hasCompetitors) {
         this.price = price;
         this.hasCompetitors = hasCompetitors;
     }
 
-    /// Gives a new owner credit for one slice. With more, it would pay to close all streams and
-    /// start again.
+    /// Gives a new owner credit for one slice. Any more would reward closing all streams and
+    /// reconnecting.
     void welcome(WatchOwner owner, long now) {
         owner.paidUntilNanos = now - price * SLICE_NANOS;
     }

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The times of the regular progress reports. A random part spreads the reports of streams that
-/// were opened together.
+/// The schedule of periodic progress notifications. Jitter spreads out streams that were opened
+/// together.
 final class ProgressSchedule {
     private final long intervalNanos;
     private final SplittableRandom random = new SplittableRandom();
@@ -18,7 +18,7 @@ final class ProgressSchedule {
         this.intervalNanos = intervalNanos;
     }
 
-    /// @param now of `System.nanoTime`
+    /// @param now from `System.nanoTime`
     void add(WatchStream stream, long now) {
         var time = now + intervalNanos + random.nextLong(intervalNanos / 10 + 1);
         while (streams.putIfAbsent(time, stream) != null) {
@@ -34,12 +34,12 @@ final class ProgressSchedule {
         }
     }
 
-    /// The time until the next report.
+    /// The time until the next notification.
     long nanosToNext(long now) {
         return streams.isEmpty() ? intervalNanos : Math.max(1, streams.firstKey() - now);
     }
 
-    /// Calls `action` for the streams whose reports are due.
+    /// Calls `action` for the streams whose notifications are due.
     void run(long now, Consumer<WatchStream> action) {
         while (!streams.isEmpty() && streams.firstKey() <= now) {
             var stream = streams.firstEntry().getValue();

@@ -9,10 +9,11 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// A map from ranges to values. It finds a range that contains a key in logarithmic time.
+/// An interval tree: a map from ranges to values that finds a range containing a key in logarithmic
+/// time.
 ///
-/// It is a treap, sorted by the first key of a range, then by its end. Each node stores the largest
-/// end below it.
+/// It is a treap, sorted by range start, then by range end. Each node stores the largest end in its
+/// subtree.
 final class RangeTree<V> {
     private final SplittableRandom random = new SplittableRandom();
     private @Nullable Node<V> root;

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Counts watches, and refuses those over the [WatchLimits].
+/// Counts watches, and rejects those over the [WatchLimits].
 ///
 /// An owner may never hold more memory than remains free. So one owner gets up to half, and leaves
-/// at least as much to the others as it has taken.
+/// the others at least as much as it has taken.
 final class WatchBudget {
     private record Connection(Object owner, Object connection) {}
 
@@ -26,12 +26,12 @@ final class WatchBudget {
         return watches;
     }
 
-    /// Does any other owner have a watch?
+    /// Whether any other owner has a watch.
     boolean hasOthersThan(Object owner) {
         return bytesOfOwners.size() > (bytesOfOwners.containsKey(owner) ? 1 : 0);
     }
 
-    /// Counts one more watch. Returns an error if there is no room, otherwise null.
+    /// Counts one more watch. Returns an error message if that exceeds a limit, otherwise null.
     @Nullable String add(Object owner, Object connection, WatchOptions options) {
         var more = Watcher.bytes(options);
         var held = bytesOfOwners.getOrDefault(owner, 0L) + more;

@@ -1,10 +1,11 @@
 package io.balsa.server.service.watch;
 
-/// Receives the events of a [WatchStream]. All calls come from the hub's thread, one at a time, and
-/// must not block.
+/// Receives the events of a [WatchStream]. All calls come from the hub's thread, and must not
+/// block.
 public interface WatchClient {
-    /// Can the client receive more events? After false, call [WatchStream#resume] when it can.
-    /// Until then it gets no events, and none are kept for it: the changes are in the log.
+    /// Whether the client can accept more events. After returning false, call [WatchStream#resume]
+    /// once it can. Until then it gets no events and none are buffered: the changes stay in the
+    /// log.
     boolean isReady();
 
     /// A watch was created. Its events follow.
@@ -12,7 +13,7 @@ public interface WatchClient {
     /// @param revision of the store
     void onCreated(long watchId, long revision);
 
-    /// A watch was refused.
+    /// A watch was rejected.
     ///
     /// @param revision of the store
     void onRefused(String reason, long revision);
@@ -27,13 +28,13 @@ public interface WatchClient {
     /// @param watchId or [WatchStream#ALL] for every watch of the stream
     void onProgress(long watchId, long revision);
 
-    /// A watch has ended.
+    /// A watch was cancelled.
     ///
-    /// @param reason empty when the client wanted it
+    /// @param reason empty if the client requested it
     /// @param revision of the store
     void onCancelled(long watchId, String reason, long revision);
 
-    /// A watch has ended because its next changes are compacted.
+    /// A watch was cancelled because its next changes are compacted.
     ///
     /// @param compactedRevision the first revision that a watch can start at
     void onCompacted(long watchId, long compactedRevision);
@@ -41,6 +42,6 @@ public interface WatchClient {
     /// The last request is handled. The client may send the next one.
     void onRequestDone();
 
-    /// The member stops.
+    /// The member is shutting down.
     void onStopped();
 }

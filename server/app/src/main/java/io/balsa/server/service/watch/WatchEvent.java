@@ -5,10 +5,10 @@ import io.balsa.kv.store.model.KeyChange;
 
 import org.jspecify.annotations.Nullable;
 
-/// A change that is sent to watches. It is encoded once for all watches that want it in the same
-/// form.
+/// A change that is sent to watches. It is encoded at most twice: with and without the previous
+/// key-value.
 public final class WatchEvent {
-    /// Of its numbers.
+    /// The approximate encoded size of its numeric fields.
     private static final long BYTES = 50;
 
     private final KeyChange change;
@@ -28,7 +28,7 @@ public final class WatchEvent {
     public interface EventEncoder {
         /// The bytes of an event.
         ///
-        /// @param previous add what the key was before
+        /// @param previous whether to include the previous key-value
         byte[] encode(KeyChange change, boolean previous);
     }
 
@@ -40,7 +40,7 @@ public final class WatchEvent {
         return change.key();
     }
 
-    /// Orders the events of a [EventDelivery] as they are in the log.
+    /// Its position in log order within an [EventDelivery].
     int position() {
         return position;
     }
@@ -49,9 +49,9 @@ public final class WatchEvent {
         return change.keyValue().modRevision();
     }
 
-    /// About how large it is for clients.
+    /// Its approximate encoded size.
     ///
-    /// @param previous with what the key was before
+    /// @param previous whether to include the previous key-value
     long bytes(boolean previous) {
         var before = change.previous();
         return BYTES
@@ -60,9 +60,9 @@ public final class WatchEvent {
                 + (previous && before != null ? change.key().size() + before.value().size() : 0L);
     }
 
-    /// The event as clients get it. Nobody may change these bytes.
+    /// The encoded event. The bytes must not be modified.
     ///
-    /// @param previous with what the key was before
+    /// @param previous whether to include the previous key-value
     public byte[] encoded(boolean previous) {
         if (previous && change.previous() != null) {
             if (withPrevious == null) {

@@ -21,42 +21,49 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// Sends the changes of this member's store to all watches.
+/// Delivers the changes of this member's store to all watches.
 ///
-/// **Guarantees.** A watch gets every change of its keys once and in order, or ends with a reason.
-/// A revision is never split. Progress is reported only up to a revision whose events were sent.
-/// The client's permission is checked before each response with events or progress.
+/// **Guarantees.** A watch gets every change of its keys exactly once and in revision order, or is
+/// cancelled with a reason. A revision is never split across batches. A progress notification never
+/// runs ahead of the events sent. The client's permission is checked before every response with
+/// events or progress.
 ///
-/// **One source.** Events are read from the store's [KeyChangeLog], and the position of a watch is
-/// its next revision. Nothing is buffered for a watch that is behind, and applying commands never
-/// waits for a client. Nothing is persistent: after a crash, clients create their watches again.
+/// **No buffering.** Events are read from the store's [KeyChangeLog], and a watch's position is
+/// just its next revision. Nothing is queued for a watch that is behind, so a slow client costs no
+/// memory and never blocks the apply thread. If the history that it still needs is compacted, the
+/// watch is cancelled.
 ///
-/// **Threads.** One thread does all the work, and makes all calls to a [WatchClient] until the hub
-/// is closed. Other threads only open streams and queue requests. The apply thread only wakes it.
+/// **Threads.** One thread owns all watch state, and makes all calls to a [WatchClient] until the
+/// hub is closed; then the closing thread notifies the remaining clients. Other threads only open
+/// streams and enqueue requests. The apply thread only unparks the hub's thread.
 ///
-/// **Fairness.** Each principal is a [WatchOwner] with its own request queue, index of watches and
-/// position in the log, so it can fall behind without holding anybody back.
+/// **Fairness.** Each principal is a [WatchOwner] with its own request queue, watch index and
+/// position in the log, so it can fall behind without delaying others.
 ///
-/// - All work is cut into steps ([Jobs]) whose cost does not grow with the number of watches. The
-///   longest ones read, sort or hand over one revision, so the store's limits bound them.
-/// - An owner is served for a slice of half a millisecond. The next slice goes to the owner that
+/// - All work is split into steps ([Jobs]) whose cost does not grow with the number of watches. The
+///   longest steps read, sort or deliver one revision, so the store's limits bound them.
+/// - An owner runs for a time slice of half a millisecond. The next slice goes to the owner that
 ///   has recently used the least time ([OwnerQueue]).
 /// - On a small machine, an owner's backlog gets a quarter of the thread's time while other owners
-///   have watches, which leaves the CPUs to everybody's writes.
-/// - An owner without work costs nothing until a change falls among its keys ([IdleOwners]).
+///   have watches, which leaves CPU for writes.
+/// - An idle owner costs nothing until a change falls within its keys ([IdleOwners]).
 /// - No owner holds more memory for watches than remains for the others ([WatchBudget]).
 ///
-/// An owner that has a watch is always in exactly one place: being served, in the queue, among the
-/// idle owners, or, if all its watches are paused, waiting for a request.
+/// **Invariant.** An owner that has a watch is in exactly one place: running, in the run queue,
+/// among the idle owners or, if all its watches are paused, waiting for a request.
+///
+/// **Crashes.** Nothing here is durable. After a crash, clients recreate their watches on any
+/// member, from the next revision that they need. An unexpected exception on the hub's thread
+/// completes [#failure], which shuts the member down rather than let watches silently miss events.
 public final class WatchHub implements AutoCloseable {
     /// With more CPUs than this, a busy hub does not slow the other threads down.
     private static final int SMALL_MACHINE_CPUS = 4;
 
-    /// On a small machine, an owner with competitors gets one part in so many of the time.
+    /// On a small machine, an owner with competitors gets one part in this many of the time.
     private static final int SMALL_MACHINE_PRICE = 4;
 
-    /// After a turn with so many revisions, more will follow soon. They are collected for
-    /// [#COLLECT_NANOS], which is less than a write takes under such a load.
+    /// After a turn with this many revisions, more will follow soon. They are batched for
+    /// [#COLLECT_NANOS], which is less than the write latency under such load.
     private static final int BUSY_REVISIONS = 16;
 
     private static final long COLLECT_NANOS = 2_000_000;
@@ -74,7 +81,7 @@ public final class WatchHub implements AutoCloseable {
     private final Thread thread;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-    /// Must new changes wake the thread?
+    /// Whether new changes must wake the thread.
     private volatile boolean awaitsChanges;
 
     private volatile boolean isClosed;
@@ -125,10 +132,11 @@ public final class WatchHub implements AutoCloseable {
 
     /// Opens a stream of watches.
     ///
-    /// @param owner the principal that pays for the stream: equal objects share time and memory
-    /// @param connection identifies the client's connection, because watches are limited for each
-    /// @param objections why the client may not see some keys now, or null. Is called for each
-    ///   response, and must be fast
+    /// @param owner the principal that the stream is charged to; equal objects share time and
+    ///   memory
+    /// @param connection identifies the client's connection, for the per-connection watch limit
+    /// @param objections returns why the client may not read some keys now, or null. It is called
+    ///   for every response, and must be fast
     public WatchStream open(
             WatchClient client,
             Object owner,
@@ -155,7 +163,8 @@ public final class WatchHub implements AutoCloseable {
         return owner;
     }
 
-    /// Forgets a stream, and its owner if it has no other. Returns false if that was done before.
+    /// Removes a stream, and its owner if that has no other stream. Returns false if it was already
+    /// removed.
     private boolean release(WatchStream stream) {
         if (!streams.remove(stream)) {
             return false;
@@ -169,8 +178,7 @@ public final class WatchHub implements AutoCloseable {
         return (owners.size() > 1 ? encodings : encoder).encode(change, previous);
     }
 
-    /// Wakes the thread if some watch waits for changes. Called on the thread that applies
-    /// commands.
+    /// Wakes the thread if some watch is waiting for changes. Called on the apply thread.
     private void onChanges() {
         if (awaitsChanges) {
             awaitsChanges = false;
@@ -178,7 +186,7 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /// Completes with the reason if the hub fails. Then no watch gets events any more.
+    /// Completes with the cause if the hub fails. No watch gets events after that.
     public CompletableFuture<Throwable> failure() {
         return failure.copy();
     }
@@ -187,7 +195,7 @@ public final class WatchHub implements AutoCloseable {
         return statistics;
     }
 
-    /// Ends all streams, and tells their clients that the member stops.
+    /// Ends all streams, and tells their clients that the member is shutting down.
     @Override
     public void close() {
         isClosed = true;
@@ -209,7 +217,7 @@ public final class WatchHub implements AutoCloseable {
     /// Queues a request. May be called from any thread.
     void submit(WatchOwner owner, Job request) {
         if (isClosed) {
-            return; // Clients of a removed member may come again and again.
+            return; // Clients may keep reconnecting to a removed member.
         }
         owner.submit(request);
         if (owner.isSignalled.compareAndSet(false, true)) {
@@ -312,7 +320,7 @@ public final class WatchHub implements AutoCloseable {
         schedule.remove(stream);
     }
 
-    /// Starts or stops the regular progress reports of a stream.
+    /// Starts or stops the periodic progress notifications of a stream.
     void schedule(WatchStream stream, boolean isWanted) {
         if (isWanted) {
             schedule.add(stream, clock.getAsLong());

@@ -4,20 +4,20 @@ import io.balsa.kv.store.model.WorkLimits;
 
 import java.util.concurrent.TimeUnit;
 
-/// Limits of watches.
+/// Limits on watches.
 ///
-/// @param heapBytesMax memory for all watches; each needs about 300 bytes and its keys. One owner
-///   gets at most half
-/// @param connectionWatchesMax watches on one connection
-/// @param responseBytesMax what a watch shows at once, about: one that would have to show more of
-///   one revision ends
-/// @param silenceNanosMax how long a watch is silent that has nothing to show, if its client wants
-///   to know now and then how far it is
+/// @param heapBytesMax the memory for all watches; each needs about 300 bytes plus its keys. One
+///   owner gets at most half
+/// @param connectionWatchesMax the maximum number of watches per connection
+/// @param responseBytesMax the approximate maximum size of a response. A watch is cancelled if its
+///   events for one revision exceed it
+/// @param silenceNanosMax the interval between progress notifications, for watches that request
+///   them
 public record WatchLimits(
         long heapBytesMax, int connectionWatchesMax, long responseBytesMax, long silenceNanosMax) {
     public static final int HEAP_PERCENT = 10;
 
-    /// The silence is that of etcd.
+    /// The progress interval is etcd's default.
     public static final WatchLimits DEFAULT =
             new WatchLimits(
                     ofHeap(HEAP_PERCENT),
@@ -25,7 +25,7 @@ public record WatchLimits(
                     WorkLimits.DEFAULT.responseBytesMax(),
                     TimeUnit.MINUTES.toNanos(10));
 
-    /// A share of what Java may use at most.
+    /// A percentage of the JVM's maximum heap.
     public static long ofHeap(int percent) {
         return Runtime.getRuntime().maxMemory() / 100 * percent;
     }

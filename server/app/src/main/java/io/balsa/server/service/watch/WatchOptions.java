@@ -3,13 +3,13 @@ package io.balsa.server.service.watch;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 
-/// What a client asked for when it created a watch.
+/// The options that a client created a watch with.
 ///
 /// @param startRevision the first revision to send; 0 means the next one
-/// @param filter events to leave out
-/// @param previous also send the pair before each change
-/// @param progress report the progress regularly while there are no events
-/// @param fragments split large responses
+/// @param filter events to omit
+/// @param previous whether to include the previous key-value in each event
+/// @param progress whether to send periodic progress notifications while there are no events
+/// @param fragments whether to split large responses
 public record WatchOptions(
         KeyRange keys,
         long startRevision,

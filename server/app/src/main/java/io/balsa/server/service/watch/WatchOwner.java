@@ -15,17 +15,17 @@ import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The requests and watches of one principal, on all its streams.
+/// The requests and watches of one principal, across all its streams.
 ///
-/// Its work goes in rounds: handle requests, send the next changes, report progress. A round can be
+/// It works in rounds: handle requests, send the next changes, report progress. A round can be
 /// suspended after any step, and takes as many time slices as it needs.
 final class WatchOwner {
-    /// The most requests to handle before the next changes are sent.
+    /// The maximum number of requests to handle before the next changes are sent.
     private static final int REQUESTS_PER_ROUND = 1_000;
 
     final Object principal;
 
-    /// Has the hub been told of new requests?
+    /// Whether the hub has been notified of new requests.
     final AtomicBoolean isSignalled = new AtomicBoolean();
 
     /// Its open streams. Changed only while the hub's map of owners locks its entry.

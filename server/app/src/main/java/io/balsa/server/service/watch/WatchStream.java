@@ -22,8 +22,8 @@ public final class WatchStream {
     /// The id that stands for all watches of a stream.
     public static final long ALL = -1;
 
-    /// The most watches of a stream that catch up at the same time. With more, most events would be
-    /// read for nothing, because the client cannot receive them all.
+    /// The maximum number of a stream's watches that catch up at once. With more, most reads would
+    /// be wasted, because the client cannot accept all the events.
     private static final int CATCHING_UP_MAX = 256;
 
     private final WatchHub hub;
@@ -32,7 +32,7 @@ public final class WatchStream {
     private final Object connection;
     private final Function<KeyRange, @Nullable Problem> objections;
 
-    /// Has the client called [#close]?
+    /// Whether the client has called [#close].
     private volatile boolean isAbandoned;
 
     // Only the hub's thread uses the fields below.
@@ -47,7 +47,8 @@ public final class WatchStream {
     private boolean isClosed;
     private boolean isReportQueued;
 
-    /// The client asked to be told when all watches have reached this revision; 0 if it did not.
+    /// The revision that all watches must reach before a requested progress notification is sent; 0
+    /// if none is pending.
     private long wantedRevision;
 
     WatchStream(
@@ -72,12 +73,12 @@ public final class WatchStream {
                         () -> wantedId == 0 && skipUsedId(), once(() -> begin(options, wantedId))));
     }
 
-    /// Responds to a request for a watch with a refusal, in order with the other responses.
+    /// Rejects a create request, in order with the other responses.
     public void refuse(String reason) {
         request(() -> client.onRefused(reason, hub.revision()));
     }
 
-    /// Ends a watch. Does nothing if no watch has this id.
+    /// Cancels a watch. Does nothing if no watch has this id.
     public void cancel(long id) {
         request(() -> {
             var watcher = watchers.get(id);
@@ -88,9 +89,10 @@ public final class WatchStream {
         });
     }
 
-    /// Tells the client as soon as every watch has sent all changes up to now. If a watch begins
-    /// later, the answer waits until then: an earlier revision would take its client back, for
-    /// example when this member has not yet received what the client has read from another one.
+    /// Sends a progress notification as soon as every watch has sent all changes up to now. If a
+    /// watch starts at a later revision, the notification waits for it: an earlier revision would
+    /// move the client backwards, for example when this member lags behind one that the client has
+    /// already read from.
     public void requestProgress() {
         request(() -> {
             wantedRevision = hub.revision();
@@ -108,7 +110,7 @@ public final class WatchStream {
         hub.submit(owner, once(this::catchUp));
     }
 
-    /// Ends all watches without telling the client.
+    /// Cancels all watches without notifying the client.
     public void close() {
         isAbandoned = true;
         hub.submit(owner, once(this::end));
@@ -182,13 +184,13 @@ public final class WatchStream {
                 : objection;
     }
 
-    /// Why the client may not see some keys, or null.
+    /// Why the client may not read some keys, or null.
     private @Nullable String objection(KeyRange keys) {
         var problem = objections.apply(keys);
         return problem == null ? null : "etcdserver: " + problem.message();
     }
 
-    /// May the client still see the keys of a watch? If not, the watch ends.
+    /// Whether the client may still read the keys of a watch. If not, the watch is cancelled.
     boolean isPermitted(Watcher watcher) {
         var objection = objection(watcher.options().keys());
         if (objection == null) {
@@ -235,7 +237,7 @@ public final class WatchStream {
         }
     }
 
-    /// Tells the client that the member stops, unless it has closed the stream.
+    /// Tells the client that the member is shutting down, unless it has closed the stream.
     void onStopped() {
         if (!isAbandoned) {
             client.onStopped();
@@ -251,9 +253,11 @@ public final class WatchStream {
         end(watcher);
         client.onCancelled(
                 watcher.id(),
-                "balsa: one revision changed so much of this that it takes %d bytes to show it"
+                ("balsa: the events of one revision take %d bytes, which exceeds"
+                                        + " the response limit")
                                 .formatted(bytes)
-                        + " (limits.response_bytes_max): read the keys, and watch them from then on",
+                        + " (limits.response_bytes_max): read the keys, then watch from"
+                        + " that revision",
                 hub.revision());
     }
 
@@ -307,8 +311,8 @@ public final class WatchStream {
         }
     }
 
-    /// Tells the client that all of its watches have reached `revision`, if it asked for that.
-    /// Watches that have lost their permission end first.
+    /// Notifies the client that all of its watches have reached `revision`, if it requested that.
+    /// Watches that have lost their permission are cancelled first.
     ///
     /// @return false if the watches have not reached the revision yet
     boolean answerProgress(long revision) {
@@ -324,8 +328,8 @@ public final class WatchStream {
         return true;
     }
 
-    /// Queues a progress report for the watches that asked for it and had no events since the last
-    /// one.
+    /// Queues a progress notification for the watches that requested them and had no events since
+    /// the last one.
     void queueProgressReport() {
         if (!isReportQueued) {
             isReportQueued = true;

@@ -7,7 +7,7 @@ public final class Watcher {
     /// About how many bytes of memory a watch needs, without its keys.
     private static final int BYTES = 300;
 
-    /// Where it stands.
+    /// The delivery state.
     enum State {
         /// It sends changes as they happen.
         UP_TO_DATE,
@@ -21,11 +21,11 @@ public final class Watcher {
 
     final WatchStream stream;
 
-    /// The first revision that it has not seen. While it is in a group, that one's counts if it is
-    /// later.
+    /// The first revision that it has not seen. While it is in a group, the group's applies if that
+    /// is later.
     long next;
 
-    /// Where it is shown changes; null while it waits.
+    /// The group that delivers its events; null while it waits.
     @Nullable WatcherGroup group;
 
     State state = State.ENDED;
@@ -35,7 +35,7 @@ public final class Watcher {
 
     @Nullable Watcher preceding;
 
-    /// Has it been quiet since it was last told how far it is?
+    /// Whether it has had no events since the last progress notification.
     boolean isQuiet = true;
 
     private final long id;
@@ -47,7 +47,7 @@ public final class Watcher {
         this.options = options;
     }
 
-    /// Its number in the stream.
+    /// Its id within the stream.
     public long id() {
         return id;
     }

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/// The watches of a group with the same keys: a linked list whose links are fields of the watches,
-/// to save memory.
+/// The watches of a group that have the same keys: an intrusive linked list, to save memory.
 final class WatcherList {
     private @Nullable Watcher first;
     private int size;

@@ -1,8 +1,8 @@
-/// Watches of keys, for all APIs.
+/// Watches, for all APIs.
 ///
-/// Start at [WatchHub]. Its thread reads the changes from the store's `ChangeLog`, finds the
+/// Start with [WatchHub]. Its thread reads changes from the store's `KeyChangeLog`, finds the
 /// watches of the changed keys, and sends them the events. An API opens a [WatchStream] for each
-/// stream of a client, and implements [WatchClient] to receive the events.
+/// client stream, and implements [WatchClient] to receive the events.
 @NullMarked
 package io.balsa.server.service.watch;
 

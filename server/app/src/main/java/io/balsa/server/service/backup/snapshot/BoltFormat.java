@@ -6,18 +6,18 @@ import java.nio.ByteBuffer;
 
 /// The file format of bbolt, the database in which etcd keeps its data.
 ///
-/// A file consists of pages. Page 0 and 1 are two versions of the same: which page is the root, and
-/// how many pages there are. The root lists the buckets. Each bucket is a B+ tree: branches with
-/// the first key of each page below, and leaves with keys and values. Numbers are little-endian.
+/// A file consists of pages. Pages 0 and 1 are two versions of the metadata: the root page and the
+/// page count. The root lists the buckets. Each bucket is a B+ tree: branches hold the first key of
+/// each child page, and leaves hold keys and values. Numbers are little-endian.
 ///
-///     page     id u64, kind u16, elements u16, further pages that it takes u32, elements, bytes
-///     branch   position of the key u32, its size u32, page u64
-///     leaf     kind u32 (1 for a bucket), position of the key u32, its size u32, value's size u32
-///     bucket   page of its root u64, sequence u64; if the root is 0, a small page follows
-///     meta     magic u32, version u32, page size u32, flags u32, root bucket, page of the free
-///              list u64, number of pages u64, transaction u64, FNV-1a of all before u64
+///     page     id u64, kind u16, element count u16, overflow pages u32, elements, bytes
+///     branch   key offset u32, key size u32, page u64
+///     leaf     kind u32 (1 for a bucket), key offset u32, key size u32, value size u32
+///     bucket   root page u64, sequence u64; if the root is 0, an inline page follows
+///     meta     magic u32, version u32, page size u32, flags u32, root bucket, freelist page
+///              u64, page count u64, transaction u64, FNV-1a of the preceding fields u64
 ///
-/// Positions count from the element that has them. A value follows its key.
+/// Offsets are relative to their element. A value follows its key.
 final class BoltFormat {
     static final int PAGE_BYTES = 4_096;
     static final int HEADER_BYTES = 16;
@@ -35,7 +35,7 @@ final class BoltFormat {
     static final int MAGIC = 0xED0CDAED;
     static final int VERSION = 2;
 
-    /// The part of the meta data that its checksum covers.
+    /// The part of the metadata that its checksum covers.
     static final int META_BYTES = 56;
 
     private BoltFormat() {}
@@ -44,7 +44,7 @@ final class BoltFormat {
         return ByteBuffer.allocate(bytes).order(LITTLE_ENDIAN);
     }
 
-    /// FNV-1a with 64 bits, of `count` bytes from `from` on.
+    /// The 64-bit FNV-1a hash of `count` bytes starting at `from`.
     static long checksum(ByteBuffer bytes, int from, int count) {
         var hash = 0xcbf29ce484222325L;
         for (var i = from; i < from + count; i++) {

@@ -21,13 +21,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/// Reads a file in [BoltFormat]. Whatever is in the file, a read ends, and takes no more memory
-/// than the file is long.
+/// Reads a file in [BoltFormat]. Whatever the file contains, a read terminates and uses no more
+/// memory than the file's size.
 final class BoltReader implements Closeable {
     private static final int SMALLEST_PAGE = 1 << 10;
     private static final int LARGEST_PAGE = 1 << 16;
 
-    /// With two entries in each page, more than any file has.
+    /// Deeper than any valid tree, even with only two entries per page.
     private static final int DEPTH_MAX = 64;
 
     private final FileChannel file;
@@ -44,7 +44,7 @@ final class BoltReader implements Closeable {
         this.meta = newestMeta();
     }
 
-    /// @throws IOException when this is no such file
+    /// @throws IOException if it is not a bbolt file
     static BoltReader open(Path path) throws IOException {
         var file = FileChannel.open(path);
         try {
@@ -55,7 +55,7 @@ final class BoltReader implements Closeable {
         }
     }
 
-    /// Of the two versions, the newer one that is not damaged.
+    /// The newer of the two meta pages that is intact.
     private Meta newestMeta() throws IOException {
         var newest = meta(0);
         for (var bytes = SMALLEST_PAGE; bytes <= LARGEST_PAGE; bytes *= 2) {
@@ -67,8 +67,7 @@ final class BoltReader implements Closeable {
             }
         }
         if (newest == null) {
-            throw new IOException(
-                    "it is no snapshot of etcd or Balsa, or its beginning is damaged");
+            throw new IOException("it is not an etcd or Balsa snapshot, or its header is corrupt");
         }
         if (newest.pages > fileBytes / newest.pageBytes) {
             throw damaged("it was truncated");
@@ -93,8 +92,7 @@ final class BoltReader implements Closeable {
                 : null;
     }
 
-    /// Passes the entries of a bucket to `taker`, in the order of their keys. A bucket that does
-    /// not exist is empty.
+    /// Passes the entries of a bucket to `taker` in key order. A missing bucket is empty.
     void forEach(String bucket, Taker taker) throws IOException {
         var name = bucket.getBytes(UTF_8);
         readBytes = 0;
@@ -108,7 +106,7 @@ final class BoltReader implements Closeable {
                 .tree(meta.root, 0);
     }
 
-    /// The part of the file that the present [#forEach] has read, from 0 to 1.
+    /// The fraction of the file that the current [#forEach] has read, from 0 to 1.
     double partRead() {
         return Math.min(1, (double) readBytes / fileBytes);
     }
@@ -127,13 +125,13 @@ final class BoltReader implements Closeable {
         }
     }
 
-    /// Goes through a tree.
+    /// Traverses a tree.
     private final class Walk {
         private final Taker taker;
         private final int kind;
         private long bytesLeft = fileBytes;
 
-        /// @param kind the only kind of entries to show
+        /// @param kind the only kind of entry to visit
         Walk(Taker taker, int kind) {
             this.taker = taker;
             this.kind = kind;
@@ -157,7 +155,7 @@ final class BoltReader implements Closeable {
 
         void page(ByteBuffer page, int depth) throws IOException {
             if (page.capacity() < HEADER_BYTES) {
-                throw damaged("a page is cut off");
+                throw damaged("a page is truncated");
             }
             var pageKind = page.getShort(8);
             var count = Short.toUnsignedInt(page.getShort(10));
@@ -198,14 +196,14 @@ final class BoltReader implements Closeable {
         var bytes = BoltFormat.buffer(count);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw damaged("it is cut off");
+                throw damaged("it is truncated");
             }
         }
         return bytes.clear();
     }
 
     static IOException damaged(String what) {
-        return new IOException("it is damaged: " + what);
+        return new IOException("it is corrupt: " + what);
     }
 
     @Override

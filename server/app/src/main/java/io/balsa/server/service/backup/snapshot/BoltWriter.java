@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Writes a file in [BoltFormat] from front to back.
+/// Writes a file in [BoltFormat] sequentially.
 ///
-/// Its first pages say where later ones are. So all buckets are gone through twice, first to count
-/// the pages and then to write them, and must have the same entries both times. Only one page of
-/// each level of a tree is in memory.
+/// The first pages point to later ones, so all buckets are traversed twice: once to count the pages
+/// and once to write them. They must yield the same entries both times. Only one page per tree
+/// level is in memory.
 final class BoltWriter {
     private static final int FREE_LIST_PAGE = 2;
     private static final int ROOT_PAGE = 3;
@@ -43,7 +43,7 @@ final class BoltWriter {
         void forEach(Taker taker) throws IOException;
     }
 
-    /// Takes an entry.
+    /// Receives an entry.
     @FunctionalInterface
     interface Taker {
         void take(byte[] key, byte[] value) throws IOException;
@@ -91,8 +91,8 @@ final class BoltWriter {
         return bytes;
     }
 
-    /// @param value of a branch, the page
-    /// @param kind of a leaf
+    /// @param page the child page, in a branch
+    /// @param kind the element's flags, in a leaf
     private record Element(Bytes key, Bytes value, long page, int kind) {
         Element(Bytes key, Bytes value, int kind) {
             this(key, value, 0, kind);
@@ -147,7 +147,7 @@ final class BoltWriter {
         }
     }
 
-    /// A page that is being filled. An element that is too large for it makes it larger.
+    /// A page that is being filled. An oversized element extends it with overflow pages.
     private static final class Page {
         private final int kind;
         private final List<Element> elements = new ArrayList<>();
@@ -157,7 +157,8 @@ final class BoltWriter {
             this.kind = kind;
         }
 
-        /// A branch takes two however long their keys are, or the tree would never get a root.
+        /// A branch always takes two elements, however long their keys, or the tree would never
+        /// converge to a root.
         boolean hasRoomFor(Element element) {
             return elements.size() < (kind == BRANCH ? 2 : 1)
                     || bytes + element.bytes() <= PAGE_BYTES;

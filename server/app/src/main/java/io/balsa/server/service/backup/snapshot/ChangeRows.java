@@ -13,8 +13,8 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.function.Consumer;
 
-/// The rows that etcd has in its bucket of changes for the same content: one for each change, in
-/// their order. Of what was compacted, only the pairs that stayed have one.
+/// The rows that etcd's `key` bucket would have for the same content: one per change, in revision
+/// order. Of the compacted history, only the surviving key-values have one.
 final class ChangeRows implements Closeable {
     private static final Comparator<KeyValue> ORDER =
             comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::place);
@@ -38,8 +38,8 @@ final class ChangeRows implements Closeable {
                 content, content.revision(), SortedPairs.of(content::keyValues, ORDER, space));
     }
 
-    /// The rows that etcd hashes for a revision: of what was compacted, only the pairs that are
-    /// still there at that revision. If there is no pair at all then, it hashes all.
+    /// The rows that etcd hashes for a revision: of the compacted history, only the key-values that
+    /// still exist at that revision. If no key exists then, etcd hashes all rows.
     static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
         var old = SortedPairs.of(taker -> hashedPairs(content, last, taker), ORDER, space);
         return new ChangeRows(content, last, old);

@@ -5,7 +5,7 @@ import io.balsa.kv.store.StoreContent;
 import java.io.IOException;
 import java.util.zip.CRC32C;
 
-/// The checksum of etcd's `HashKV`: the same writes lead to the same one here and there.
+/// The checksum of etcd's `HashKV`. The same writes produce the same checksum in etcd and Balsa.
 public final class KvHash {
     private KvHash() {}
 

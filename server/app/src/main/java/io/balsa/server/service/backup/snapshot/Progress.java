@@ -1,13 +1,13 @@
 package io.balsa.server.service.backup.snapshot;
 
-/// Is told how far the work on a snapshot is. That happens very often, so it must be cheap.
+/// Receives the progress of work on a snapshot. It is called very often, so it must be cheap.
 @FunctionalInterface
 public interface Progress {
     Progress IGNORED = (_, _) -> {};
 
-    /// The work has come so far.
+    /// Reports progress.
     ///
-    /// @param step what is being done, such as `checking`
-    /// @param part how much of this step is done, from 0 to 1
+    /// @param step the current step, such as `checking`
+    /// @param part the completed fraction of this step, from 0 to 1
     void report(String step, double part);
 }

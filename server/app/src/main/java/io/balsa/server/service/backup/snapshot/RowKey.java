@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/// The key of a row in etcd's bucket of changes: `revision _ place`, and a `t` if the change
-/// deleted its key.
+/// The key of a row in etcd's `key` bucket: the revision, `_`, the sub revision, and `t` for a
+/// tombstone.
 ///
-/// @param place the number of the change in its revision, from 0 on
+/// @param place the index of the change within its revision, from 0
 record RowKey(long revision, long place, boolean isDelete) {
     /// The order of the rows.
     static final Comparator<RowKey> ORDER =
@@ -22,11 +22,11 @@ record RowKey(long revision, long place, boolean isDelete) {
         return isDelete ? key.put(DELETED).array() : key.array();
     }
 
-    /// @throws IllegalArgumentException when it is no such key
+    /// @throws IllegalArgumentException if `key` is malformed
     static RowKey of(byte[] key) {
         var isDelete = key.length == BYTES + 1 && key[BYTES] == DELETED[0];
         if ((key.length != BYTES && !isDelete) || key[Long.BYTES] != '_') {
-            throw new IllegalArgumentException("no revision: " + Arrays.toString(key));
+            throw new IllegalArgumentException("invalid revision key: " + Arrays.toString(key));
         }
         var bytes = ByteBuffer.wrap(key);
         return new RowKey(bytes.getLong(), bytes.getLong(Long.BYTES + 1), isDelete);

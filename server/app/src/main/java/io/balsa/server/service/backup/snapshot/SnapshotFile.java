@@ -30,20 +30,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// A snapshot that `etcdctl snapshot save` or `balsa snapshot save` wrote, or the database file of
-/// a stopped member of etcd.
+/// A snapshot written by `etcdctl snapshot save` or `balsa snapshot save`, or the database file of
+/// a stopped etcd member.
 ///
-/// The checksum finds damage, but anybody can compute one. So every number is also checked against
-/// its range when it is read, and a violation is an [IOException].
+/// The checksum detects corruption but not forgery. So every number is also range-checked when it
+/// is read, and a violation is an [IOException].
 public final class SnapshotFile implements StoreContent, Closeable {
-    /// The largest revision, version and auth revision in a snapshot. It leaves a restored store
-    /// more writes than it can ever make before a number overflows.
+    /// The maximum revision, version and auth revision in a snapshot. It leaves enough headroom
+    /// that a restored store can never overflow them.
     public static final long REVISION_MAX = 1L << 62;
 
     /// The longest TTL of a lease, as in etcd.
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    /// Databases consist of whole pages, so what is left is the checksum.
+    /// A database consists of whole pages, so any remainder is the checksum.
     private static final int SMALLEST_UNIT = 512;
 
     /// The revision of a store that was never written.
@@ -101,25 +101,25 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return last[0].revision();
     }
 
-    /// Opens a snapshot after checking its checksum.
+    /// Opens a snapshot after verifying its checksum.
     ///
-    /// @throws IOException when it is damaged or something else; the message says what
+    /// @throws IOException if it is corrupt or not a snapshot; the message says which
     public static SnapshotFile open(Path path) throws IOException {
         return open(path, SortSpace.beside(path), Progress.IGNORED);
     }
 
     /// Like [#open(Path)].
     ///
-    /// @param progress is told of this and of each later pass through the file
+    /// @param progress receives the progress of this and every later pass over the file
     public static SnapshotFile open(Path path, SortSpace space, Progress progress)
             throws IOException {
         return open(path, space, progress, Checksum.REQUIRED);
     }
 
-    /// Whether a file must end with a checksum. One that is there is always verified.
+    /// Whether a file must end with a checksum. A checksum that is present is always verified.
     public enum Checksum {
         REQUIRED,
-        /// For `member/snap/db` of etcd, which has none. Damage may go unnoticed.
+        /// For etcd's `member/snap/db`, which has none. Corruption may go undetected.
         OPTIONAL
     }
 
@@ -158,7 +158,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
             for (var left = size - Sha256.BYTES; left > 0; ) {
                 var count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
                 if (count < 0) {
-                    throw new IOException("it became shorter while it was read");
+                    throw new IOException("it was truncated while it was being read");
                 }
                 digest.update(buffer, 0, count);
                 left -= count;
@@ -166,7 +166,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
             }
             var found = digest.digest();
             if (!Arrays.equals(found, in.readNBytes(Sha256.BYTES))) {
-                throw new IOException("it is damaged: its SHA-256 is another one");
+                throw new IOException("it is corrupt: SHA-256 mismatch");
             }
             return HexFormat.of().formatHex(found);
         }
@@ -177,7 +177,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return checksum;
     }
 
-    /// The id of the cluster of Balsa that it is from; 0 if it is from etcd.
+    /// The id of the Balsa cluster that it was taken from; 0 if it is from etcd.
     public long cluster() {
         var id = meta.get(SnapshotWriter.CLUSTER);
         return id == null || id.length != Long.BYTES ? 0 : ByteBuffer.wrap(id).getLong();
@@ -220,7 +220,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return UserRows.read(database);
     }
 
-    /// A lease begins anew, because nobody could renew it in the meantime.
+    /// A lease restarts with its full TTL, because it could not be renewed in the meantime.
     private static Lease lease(byte[] value) throws IOException {
         var in = CodedInputStream.newInstance(value);
         var id = 0L;
@@ -240,13 +240,14 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return new Lease(id, ttlMillis, ttlMillis, 1);
     }
 
-    /// The latest one of each key, because etcd may have been stopped while it deleted older ones.
+    /// Only the latest version of each key, because etcd may have been stopped in the middle of a
+    /// compaction.
     @Override
     public void keyValues(Consumer<KeyValue> taker) throws IOException {
         keyValuesAt(compactedRevision, taker);
     }
 
-    /// In the order of their keys.
+    /// In key order.
     @Override
     public void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException {
         latest(revision, pair -> pair, taker);
@@ -254,7 +255,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     /// Passes the latest change of each key up to a revision to `taker`, unless it is a deletion.
     ///
-    /// @param needed the part of a pair that `taker` needs
+    /// @param needed projects a key-value to the part that `taker` needs
     private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> taker)
             throws IOException {
         SortedPairs.Source changes =
@@ -313,7 +314,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
         try {
             row = RowKey.of(key);
         } catch (IllegalArgumentException wrong) {
-            throw new IOException("it is damaged: " + wrong.getMessage(), wrong);
+            throw new IOException("it is corrupt: " + wrong.getMessage(), wrong);
         }
         checkRange("a revision", row.revision(), 0, REVISION_MAX);
         checkRange("a sub revision", row.place(), 0, Integer.MAX_VALUE);

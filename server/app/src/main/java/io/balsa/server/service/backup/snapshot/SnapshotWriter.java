@@ -21,10 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Writes the content of a store as etcd's `etcdctl snapshot save` does: the database of a member,
-/// then its SHA-256.
+/// Writes the content of a store in the format of `etcdctl snapshot save`: a member's database,
+/// followed by its SHA-256.
 ///
-/// Members and settings of the cluster are left out. Whoever restores it names new members.
+/// The cluster's members and settings are omitted; a restore supplies new members.
 public final class SnapshotWriter implements Closeable {
     /// The bucket with a row for each change.
     static final String CHANGES = "key";
@@ -32,26 +32,26 @@ public final class SnapshotWriter implements Closeable {
     static final String LEASES = "lease";
     static final String META = "meta";
 
-    /// Under this key of [#META] is the first revision that can be read.
+    /// The key in [#META] of the first readable revision.
     static final String COMPACTED = "finishedCompactRev";
 
-    /// Under this key of [#META] is the revision of the latest compaction that has begun.
+    /// The key in [#META] of the revision of the most recently started compaction.
     static final String COMPACTION_SCHEDULED = "scheduledCompactRev";
 
-    /// Under this key of [#META] is the id of the cluster. Only Balsa has it.
+    /// The key in [#META] of the cluster id. Only Balsa writes it.
     static final String CLUSTER = "balsaCluster";
 
-    /// Etcd expects these as well.
+    /// Buckets that etcd also expects.
     private static final List<String> EMPTY =
             List.of("alarm", "cluster", "members", "members_removed");
 
     private final ChangeRows rows;
     private final BoltWriter database;
 
-    /// Sorts the pairs and counts the pages, which takes long for a large store.
+    /// Sorts the key-values and counts the pages, which is slow for a large store.
     ///
-    /// @param cluster the id of the cluster
-    /// @param last the last entry of the log that `content` includes
+    /// @param cluster the cluster id
+    /// @param last the last log entry that `content` includes
     public SnapshotWriter(StoreContent content, long cluster, EntryId last, SortSpace space)
             throws IOException {
         this.rows = ChangeRows.of(content, space);
@@ -111,7 +111,7 @@ public final class SnapshotWriter implements Closeable {
         }
     }
 
-    /// Etcd's leases count in seconds.
+    /// etcd's lease TTLs are in seconds.
     private static byte[] encoded(Lease lease) throws IOException {
         var seconds = (lease.ttlMillis() + SECONDS.toMillis(1) - 1) / SECONDS.toMillis(1);
         var bytes =

@@ -3,20 +3,20 @@ package io.balsa.server.service.backup.snapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Where pairs are sorted. A store has them in the order of their keys and a backup in the order of
-/// their revisions, and both may be many times as large as the heap.
+/// Scratch space for sorting key-values. A store orders them by key and a backup by revision, and
+/// both may be many times larger than the heap.
 ///
-/// @param folder for a temporary file, with the pairs that do not fit into the heap
-/// @param heapBytesMax about how much of the heap one sorting takes
-/// @param freeBytesMin the sorting fails rather than leave less room on the disk
+/// @param folder for the temporary file that holds what does not fit in the heap
+/// @param heapBytesMax roughly how much heap one sort uses
+/// @param freeBytesMin a sort fails rather than leave less free disk space
 public record SortSpace(Path folder, long heapBytesMax, long freeBytesMin) {
-    /// For pairs that are in the heap anyway. It needs no disk.
+    /// For key-values that are on the heap anyway. It needs no disk.
     public static final SortSpace HEAP = new SortSpace(Path.of(""), Long.MAX_VALUE, 0);
 
-    /// A member sorts for at most three at once: a client's backup, a scheduled one, and a hash.
+    /// A member runs at most three sorts at once: a client's backup, a scheduled backup and a hash.
     private static final long HEAP_PARTS = 32;
 
-    /// Twice what the log of a member needs to go on.
+    /// Twice the space that a member's log needs to keep working.
     private static final long FREE_BYTES_MIN = 256 << 20;
 
     /// A small part of the heap, and a file in `folder` for the rest.
@@ -24,7 +24,7 @@ public record SortSpace(Path folder, long heapBytesMax, long freeBytesMin) {
         return new SortSpace(folder, Runtime.getRuntime().maxMemory() / HEAP_PARTS, FREE_BYTES_MIN);
     }
 
-    /// In the folder of `file`; if that is read-only, in the system's folder for temporary files.
+    /// In the directory of `file` or, if that is read-only, in the system's temporary directory.
     public static SortSpace beside(Path file) {
         var folder = file.toAbsolutePath().getParent();
         return in(

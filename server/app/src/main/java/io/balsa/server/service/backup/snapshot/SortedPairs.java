@@ -30,11 +30,10 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/// Sorts more pairs than fit into the heap: an external merge sort. Pairs that the order does not
-/// tell apart stay in the order in which they were added.
+/// A stable external merge sort, for more key-values than fit in the heap.
 ///
-/// Whenever its part of the heap is full, it appends a sorted run to a temporary file. The system
-/// deletes that file when it is closed, so not even a crash leaves it behind.
+/// Whenever its share of the heap is full, it appends a sorted run to a temporary file. The
+/// operating system deletes that file on close, so not even a crash leaves it behind.
 final class SortedPairs implements Closeable {
     private static final int BUFFER_BYTES_MIN = 1 << 10;
     private static final int BUFFER_BYTES_MAX = 1 << 16;
@@ -47,10 +46,10 @@ final class SortedPairs implements Closeable {
     private long heapBytes;
     private long size;
 
-    /// Sorted pairs, from one position of the file up to another.
+    /// A sorted run between two file positions.
     private record Run(long start, long end, int pairs, long checksum) {}
 
-    /// Pairs in any order.
+    /// Key-values in any order.
     @FunctionalInterface
     interface Source {
         void forEach(Consumer<KeyValue> taker) throws IOException;
@@ -61,8 +60,8 @@ final class SortedPairs implements Closeable {
         this.space = space;
     }
 
-    /// @param order must not look at values
-    /// @throws IOException also when the disk has too little room
+    /// @param order must not depend on values
+    /// @throws IOException also if there is not enough disk space
     static SortedPairs of(Source source, Comparator<KeyValue> order, SortSpace space)
             throws IOException {
         var sorted = new SortedPairs(order, space);
@@ -133,7 +132,8 @@ final class SortedPairs implements Closeable {
         var folder = space.folder();
         if (Files.getFileStore(folder).getUsableSpace() - heapBytes < space.freeBytesMin()) {
             throw new DiskFullException(
-                    "no room to sort the pairs in %s: that takes their size, and %,d MiB stay free"
+                    ("not enough space in %s to sort the keys: that needs their total"
+                                    + " size, plus %,d MiB that must stay free")
                             .formatted(folder, space.freeBytesMin() >> 20));
         }
         if (file == null) {
@@ -147,12 +147,12 @@ final class SortedPairs implements Closeable {
         return file;
     }
 
-    /// How many pairs there are.
+    /// The number of key-values.
     long size() {
         return size;
     }
 
-    /// Passes all pairs to `taker`, in order. Can be called again.
+    /// Passes all key-values to `taker`, in order. May be called repeatedly.
     void forEach(Consumer<KeyValue> taker) throws IOException {
         var channel = file;
         if (channel == null) {
@@ -187,10 +187,10 @@ final class SortedPairs implements Closeable {
     }
 
     private static IOException damaged() {
-        return new IOException("a temporary file does not read back: check the disk");
+        return new IOException("a temporary file is corrupt: check the disk");
     }
 
-    /// Reads the pairs of a run.
+    /// Reads the key-values of a run.
     private static final class RunReader {
         private final Run run;
         private final DataInputStream in;
@@ -249,7 +249,8 @@ final class SortedPairs implements Closeable {
         }
     }
 
-    /// The bytes of a run. They are checked, or a backup would put its own checksum on damage.
+    /// The bytes of a run. They are verified, or a backup would put a valid checksum on corrupt
+    /// data.
     private static final class RunInput extends InputStream {
         private final FileChannel file;
         private final Run run;

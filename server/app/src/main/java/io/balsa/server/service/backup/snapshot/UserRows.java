@@ -22,10 +22,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.TreeSet;
 
-/// The rows that etcd has for users and roles.
+/// etcd's rows for users and roles.
 ///
-/// Etcd cannot check passwords that were hashed here, but restored members of Balsa can check those
-/// of both.
+/// etcd cannot verify passwords that Balsa hashed, but a restored Balsa member can verify both
+/// kinds.
 record UserRows(AuthState state) {
     static final String SETTINGS = "auth";
     static final String USERS = "authUsers";
@@ -64,7 +64,8 @@ record UserRows(AuthState state) {
         }
     }
 
-    /// Reads what these rows say. They have no key for tokens: the restored cluster makes its own.
+    /// Reads the auth state. The rows have no token signing key: the restored cluster generates its
+    /// own.
     static AuthState read(BoltReader database) throws IOException {
         var settings = new long[] {0, AuthState.EMPTY.revision()};
         database.forEach(
@@ -114,7 +115,7 @@ record UserRows(AuthState state) {
         return new Role(row.getName().toStringUtf8(), permissions);
     }
 
-    /// Refuses rows that [#read] would restore as other users, or with authentication disabled.
+    /// Rejects rows that [#read] would restore as different users, or with authentication disabled.
     static void check(BoltReader database) throws IOException {
         var hasRoot = new boolean[1];
         database.forEach(
