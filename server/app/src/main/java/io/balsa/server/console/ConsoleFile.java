@@ -12,9 +12,9 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
-/// A file of the console in memory, also compressed.
+/// A console file in memory, both plain and gzipped.
 ///
-/// @param tag changes with the content (RFC 9110 §8.8.3)
+/// @param tag the entity tag, which changes with the content (RFC 9110 §8.8.3)
 record ConsoleFile(String contentType, String tag, ByteBuffer plain, ByteBuffer compressed) {
     private static final int TAG_BYTES = 12;
 
@@ -26,12 +26,11 @@ record ConsoleFile(String contentType, String tag, ByteBuffer plain, ByteBuffer 
                 ByteBuffer.wrap(compressed(content)));
     }
 
-    /// @param isForever may the browser keep it for ever? Otherwise it asks each time, and gets the
-    ///   file only if it has changed
+    /// @param isImmutable whether the browser may cache it indefinitely instead of revalidating it
     HttpResponse answer(HttpRequest request, boolean isForever) {
         var takesCompressed = request.header("accept-encoding").orElse("").contains("gzip");
         var body = takesCompressed ? compressed : plain;
-        // Two forms of a file are two things to compare.
+        // Each encoding needs its own entity tag.
         var ownTag = takesCompressed ? "\"%s-gzip\"".formatted(tag) : "\"%s\"".formatted(tag);
         var caching = isForever ? "max-age=31536000, immutable" : "no-cache";
         var headers = Map.of("etag", ownTag, "cache-control", caching, "vary", "accept-encoding");

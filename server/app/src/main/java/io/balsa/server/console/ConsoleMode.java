@@ -3,8 +3,8 @@ package io.balsa.server.console;
 /// What the web console offers.
 public enum ConsoleMode {
     ON,
-    /// It shows everything and changes nothing. This is for convenience and protects nothing: who
-    /// may use the APIs can do what their users and roles permit.
+    /// Shows everything but offers no changes. This is a convenience, not a protection: the APIs
+    /// still allow whatever a user's roles permit.
     READ_ONLY,
     /// There is no console.
     OFF

@@ -27,19 +27,19 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Serves the files of the console under `/console/`.
+/// Serves the console's files under `/console/`.
 ///
-/// The page may load files from this member alone, and send requests to the members of the group
-/// and nobody else. It runs no script and applies no style that is written in a document, so a
-/// value that is HTML stays text. No other page can show it in a frame.
+/// The content security policy lets the page load files only from this member, and send requests
+/// only to cluster members. It forbids inline scripts and styles, so a value that contains HTML
+/// cannot run, and it forbids framing.
 public final class ConsoleRoutes {
-    /// Files are read and compressed when somebody first asks for them.
+    /// Files are read and compressed on first request, off the event loop.
     private static final Executor ELSEWHERE = Thread::startVirtualThread;
 
     private static final String INDEX = "index.html";
     private static final String SETTINGS = "settings.json";
 
-    /// A comment of a script that begins a line, with two stars.
+    /// A JSDoc comment at the start of a line.
     private static final Pattern DOCUMENTATION = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
 
     /// The files in this package, except for [#SETTINGS].
@@ -78,7 +78,7 @@ public final class ConsoleRoutes {
                     "transaction.js",
                     "watch.js");
 
-    /// Files of libraries, as they were published: name and resource.
+    /// Unmodified third-party files, by name.
     static final Map<String, String> LIBRARIES =
             Map.of(
                     "preact.js",
@@ -98,7 +98,7 @@ public final class ConsoleRoutes {
     private final Map<String, CompletableFuture<ConsoleFile>> files = new ConcurrentHashMap<>();
     private final Supplier<? extends Collection<String>> members;
 
-    /// Of the files; not known until somebody asks for the page.
+    /// A hash of all files; unknown until the page is first requested.
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
     private ConsoleRoutes(
@@ -118,10 +118,10 @@ public final class ConsoleRoutes {
                         ConsoleFile.of("application/json", settings.getBytes(UTF_8))));
     }
 
-    /// Adds the routes of the console.
+    /// Adds the console's routes.
     ///
-    /// @param cluster its name
-    /// @param members where the members are, as in `http://10.0.0.1:*`
+    /// @param cluster the cluster name
+    /// @param members the members' origins, such as `http://10.0.0.1:*`
     public static void addTo(
             HttpApi routes,
             ConsoleMode mode,
@@ -136,7 +136,7 @@ public final class ConsoleRoutes {
         routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);
     }
 
-    /// The target is relative, so it is right behind a proxy with a path of its own, too.
+    /// The target is relative, so it also works behind a proxy that adds a path prefix.
     private static CompletionStage<HttpResponse> redirect(String target) {
         return completedStage(
                 new HttpResponse(302, Map.of("location", target), ByteBuffer.allocate(0)));
@@ -162,8 +162,8 @@ public final class ConsoleRoutes {
         return ConsoleFile.of(String.valueOf(type), name.equals(INDEX) ? linked(content) : content);
     }
 
-    /// Browsers need not load what is written for people. Lines keep their numbers, so that an
-    /// error in a browser names the line of the source.
+    /// Strips JSDoc comments to save bytes. Line numbers are preserved, so that browser errors
+    /// point at the right source line.
     private static byte[] withoutDocumentation(byte[] script) {
         return DOCUMENTATION
                 .matcher(new String(script, UTF_8))
@@ -171,8 +171,8 @@ public final class ConsoleRoutes {
                 .getBytes(UTF_8);
     }
 
-    /// The links of the page lead to a folder that is named after the content of all files. So
-    /// browsers can keep them for ever, and need not ask for each.
+    /// Points the page's links at a directory named after the hash of all files, so that browsers
+    /// can cache them indefinitely without revalidation.
     private byte[] linked(byte[] page) {
         var all = new ByteArrayOutputStream();
         Stream.concat(OWN_FILES.stream(), LIBRARIES.keySet().stream().sorted())
@@ -187,7 +187,7 @@ public final class ConsoleRoutes {
         var resource = LIBRARIES.getOrDefault(name, name);
         try (var in = ConsoleRoutes.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException("the class path has no " + resource);
+                throw new IllegalStateException("missing class path resource " + resource);
             }
             return in.readAllBytes();
         } catch (IOException failure) {
@@ -196,7 +196,7 @@ public final class ConsoleRoutes {
     }
 
     private HttpResponse secured(HttpResponse answer) {
-        // In a policy, an IPv6 address cannot be written.
+        // A content security policy cannot express IPv6 addresses.
         var sites =
                 members.get().stream().filter(site -> !site.contains("[")).collect(joining(" "));
         var policy =

@@ -1,7 +1,8 @@
-/// The web console: a page that shows the cluster and changes it, with the public APIs alone.
+/// The web console: a single page for inspecting and changing the cluster, built only on the public
+/// APIs.
 ///
-/// [io.balsa.server.console.ConsoleRoutes] serves it. The page itself is among the resources of
-/// this package; start with `main.js`.
+/// [io.balsa.server.console.ConsoleRoutes] serves it. The page is in this package's resources;
+/// start with `main.js`.
 @NullMarked
 package io.balsa.server.console;
 

@@ -46,10 +46,10 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         }
 
         public long ended(Status.Code code) {
-            return requireNonNull(ended.get(code), "all are there").sum();
+            return requireNonNull(ended.get(code), "every code has a counter").sum();
         }
 
-        /// From the headers of a call to its end.
+        /// Latency from a call's headers to its end.
         public Histogram times() {
             return times.histogram();
         }
@@ -70,12 +70,12 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         return cancelled.sum();
     }
 
-    /// The bytes of all messages that arrived, as they were on the wire.
+    /// The wire size of all received messages.
     public long receivedBytes() {
         return receivedBytes.sum();
     }
 
-    /// The bytes of all messages to clients, as they were on the wire.
+    /// The wire size of all sent messages.
     public long sentBytes() {
         return sentBytes.sum();
     }
@@ -111,7 +111,8 @@ public final class CallCounts extends ServerStreamTracer.Factory {
             }
             var known = method;
             if (known != null) {
-                requireNonNull(known.ended.get(status.getCode()), "all are there").increment();
+                requireNonNull(known.ended.get(status.getCode()), "every code has a counter")
+                        .increment();
                 known.times.record(System.nanoTime() - beganNanos, 1);
             }
         }

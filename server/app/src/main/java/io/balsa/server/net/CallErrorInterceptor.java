@@ -21,19 +21,19 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// Answers gRPC calls that fail outside of their service: unreadable messages with
-/// `INVALID_ARGUMENT`, bugs with `INTERNAL`. gRPC itself would answer `UNKNOWN`, and log a stack
+/// Completes gRPC calls that fail outside their service: malformed messages with
+/// `INVALID_ARGUMENT`, bugs with `INTERNAL`. gRPC itself would return `UNKNOWN` and log a stack
 /// trace for each.
 public final class CallErrorInterceptor implements ServerInterceptor {
-    /// What the client of a call gets that fails because of a bug.
+    /// The status of a call that fails because of a bug.
     public static final Status BUG =
             Status.INTERNAL.withDescription("internal error, see the log of this member");
 
     private static final UnexpectedErrorLog UNEXPECTED =
             new UnexpectedErrorLog(LoggerFactory.getLogger(CallErrorInterceptor.class));
 
-    /// Wraps a service. Its messages are decoded inside the wrapper, so that unreadable ones are
-    /// noticed here.
+    /// Wraps a service. Its messages are decoded inside the wrapper, so that malformed ones are
+    /// caught here.
     public static ServerServiceDefinition around(BindableService service) {
         var ofBytes = ServerInterceptors.useMarshalledMessages(service.bindService(), new Bytes());
         return ServerInterceptors.intercept(ofBytes, new CallErrorInterceptor());
@@ -51,7 +51,7 @@ public final class CallErrorInterceptor implements ServerInterceptor {
                     ? malformed(method, broken)
                     : known.getStatus();
         }
-        UNEXPECTED.log("could not answer " + method, failure);
+        UNEXPECTED.log("could not handle " + method, failure);
         return BUG;
     }
 
@@ -60,14 +60,14 @@ public final class CallErrorInterceptor implements ServerInterceptor {
         return Status.INVALID_ARGUMENT.withDescription(description(method, broken));
     }
 
-    /// Protobuf gives up on a very deep transaction before the service can refuse it. Only the text
-    /// of its exception tells that from other failures.
+    /// Protobuf gives up on a deeply nested transaction before the service can reject it. Only the
+    /// exception message distinguishes this from other failures.
     private static String description(String method, IOException broken) {
         var reason = String.valueOf(broken.getMessage());
         var isTransaction = method.equals(KVGrpc.getTxnMethod().getFullMethodName());
         return isTransaction && reason.contains("too many levels of nesting")
                 ? "etcdserver: " + Problem.TOO_DEEP.message()
-                : "this is no message of %s: %s".formatted(method, reason);
+                : "malformed request for %s: %s".formatted(method, reason);
     }
 
     private final class Answering<Q> extends SimpleForwardingServerCallListener<Q> {
@@ -108,7 +108,7 @@ public final class CallErrorInterceptor implements ServerInterceptor {
         }
     }
 
-    /// Passes messages on as bytes, without a copy.
+    /// Forwards messages as bytes, without copying.
     private static final class Bytes implements Marshaller<InputStream> {
         @Override
         public InputStream stream(InputStream message) {

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The memory of one gRPC call: its request until it is answered, and its answer until it is sent.
+/// Accounts for the memory of one gRPC call: its request until the service responds, and its
+/// response until it is sent.
 ///
-/// gRPC reports each part of a message when it arrives. If there is no room for it, the call ends:
-/// gRPC answers with the status of an exception that is thrown here.
+/// gRPC reports each part of a message as it arrives. If the budget is exhausted, this class
+/// throws, and gRPC fails the call with the exception's status.
 final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// The memory that gRPC needs for an open call, including its headers.
     private static final int CALL_BYTES = 4 << 10;
@@ -28,10 +29,10 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// The memory that gRPC needs for each message to the client, in addition to its bytes.
     private static final int MESSAGE_BYTES = 700;
 
-    /// A stream may have so much to send before its service should wait.
+    /// The unsent bytes at which a stream applies backpressure to its service.
     private static final int AHEAD_BYTES_MAX = 128 << 10;
 
-    /// To decompress so many bytes takes about as long as to refuse a call.
+    /// Decompressing this many bytes costs about as much as rejecting a call.
     private static final int INFLATED_BYTES_PER_PENALTY = 8 << 10;
 
     /// gRPC's own services, health and reflection, decode on the event loop. Their requests are
@@ -41,7 +42,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// The packages of etcd's services.
     private static final Set<String> ETCD = Set.of("etcdserverpb", "v3lockpb", "v3electionpb");
 
-    /// Its clients compare these words.
+    /// etcd clients match on this message.
     private static final Status TOO_LARGE_FOR_ETCD =
             Status.INVALID_ARGUMENT.withDescription("etcdserver: request is too large");
 
@@ -49,19 +50,18 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private final int messageBytesMax;
     private final boolean isEtcd;
 
-    // Without any room until the call begins, and its owner is known.
+    // Has no capacity until the call begins and its owner is known.
     private Reservation answer = new FixedBudget(0).reservation();
     private Reservation request = answer;
 
-    /// In place of `request` for a call that stays open; that one is then only for messages that
-    /// arrive.
+    /// Replaces `request` for a long-lived call; `request` then covers only incoming messages.
     private @Nullable Reservation open;
 
     private @Nullable GrpcConnection connection;
     private @Nullable Classification owner;
     private boolean isAdmitted;
 
-    /// In place of `answer` when clients that do not read have used up the memory for that.
+    /// Replaces `response` when slow readers have exhausted the shared response budget.
     private @Nullable Reservation ownAnswer;
 
     private Consumer<Status> end = _ -> {};
@@ -69,7 +69,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private long unpackedBytes;
     private long requestBytes;
 
-    /// The same two when the last message began.
+    /// The values of the two counters when the last message began.
     private long sentBeforeBytes;
 
     private long unpackedBeforeBytes;
@@ -80,8 +80,8 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private boolean isArriving;
     private long arrivingSince;
 
-    /// True between the complete request and its answer. The service uses the request, even if the
-    /// client has left.
+    /// True from the complete request until the response. The service holds the request even if the
+    /// client has disconnected.
     private boolean isAnswering;
 
     private boolean hasLeft;
@@ -98,7 +98,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         this.isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
     }
 
-    /// @param messageBytesMax of one message; more ends its call
+    /// @param messageBytesMax the size limit of a message; a larger one fails its call
     static Factory factory(PortMemory memory, int messageBytesMax) {
         return new Factory() {
             @Override
@@ -113,11 +113,11 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return context.withValue(KEY, this);
     }
 
-    /// Makes room for another call.
+    /// Admits the call by reserving its memory.
     ///
-    /// @param isStream may the client send several messages?
-    /// @param end ends the call
-    /// @return why there is no room, or null
+    /// @param isStream whether the client may send several messages
+    /// @param end closes the call
+    /// @return the rejection if the budget is exhausted, otherwise null
     synchronized @Nullable Status begin(
             GrpcConnection connection,
             Classification owner,
@@ -168,7 +168,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return true;
     }
 
-    /// The same for a service that may keep the whole request.
+    /// Like [#stayOpen(long)], for a service that may retain the whole request.
     boolean stayOpen() {
         return stayOpen(requestBytes);
     }
@@ -183,12 +183,12 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return isArriving ? now - arrivingSince : 0;
     }
 
-    /// Must the request arrive at once, because memory is nearly full?
+    /// Whether memory is so low that the request must arrive within the current read.
     boolean mayNotWait() {
         return isArriving && request.mustArriveAtOnce();
     }
 
-    /// Ends the call before its request is complete.
+    /// Fails the call before its request is complete.
     void refuse(Status why) {
         end.accept(why);
     }
@@ -215,7 +215,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         makeRoom();
     }
 
-    /// A compressed message can need a thousand times its size.
+    /// A compressed message can expand a thousandfold.
     @Override
     public void inboundUncompressedSize(long bytes) {
         var before = inflationPenalties();
@@ -242,8 +242,8 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         requestBytes += Math.max(more, 0);
     }
 
-    /// The service has got a message. For a stream, it counts as finished, and the next one may
-    /// follow. All others count until they are answered.
+    /// Called when the service has received a message. A stream's message is released now, and the
+    /// next may follow. Other requests stay reserved until the response.
     void handedOver() {
         if (isStream) {
             if (connection != null && owner != null && !owner.isTrusted()) {
@@ -262,8 +262,8 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return isEtcd
                 ? TOO_LARGE_FOR_ETCD
                 : Status.INVALID_ARGUMENT.withDescription(
-                        ("request is too large: a message may have %d bytes; send less, or raise"
-                                        + " limits.request_bytes_max of all members")
+                        ("request is too large: the limit is %d bytes; send less, or raise"
+                                        + " limits.request_bytes_max on all members")
                                 .formatted(messageBytesMax));
     }
 
@@ -279,14 +279,14 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return Status.RESOURCE_EXHAUSTED.withDescription(memory.answersFull(bytes));
     }
 
-    /// Is there room for another message to the client?
+    /// Reserves memory for another response message, and returns whether that succeeded.
     ///
-    /// @param areSent were the earlier ones sent?
+    /// @param areSent whether all earlier messages have been sent
     boolean answer(long bytes, boolean areSent) {
         if (areSent) {
             answer.release();
         }
-        // A call is in memory until its client has read the answer.
+        // A call stays in memory until its client has read the response.
         var more = open == null ? CALL_BYTES : MESSAGE_BYTES;
         return answer.add(more + bytes) || answerFromOwn(bytes, areSent);
     }
@@ -302,7 +302,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return ownAnswer.add(MESSAGE_BYTES + bytes);
     }
 
-    /// May the service create another message before the earlier ones are sent?
+    /// Whether the service may produce another message before the earlier ones are sent.
     boolean mayAnswerAhead() {
         return answer.bytes() < AHEAD_BYTES_MAX;
     }
@@ -312,7 +312,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         isAnswering = true;
     }
 
-    /// The request was answered.
+    /// The service has responded.
     synchronized void answered() {
         isAnswering = false;
         if (hasLeft) {
@@ -323,8 +323,8 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         }
     }
 
-    /// Otherwise a client could cancel write after write and fill the memory with those that are
-    /// still in progress.
+    /// Keeps the request reserved while the service is working on it. Otherwise a client could fill
+    /// the heap by cancelling one write after another.
     @Override
     public synchronized void streamClosed(Status status) {
         hasLeft = true;

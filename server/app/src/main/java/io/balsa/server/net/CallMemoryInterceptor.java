@@ -16,8 +16,8 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Refuses gRPC calls and answers for which there is no memory ([CallMemory]), and ends calls whose
-/// requests do not arrive in time ([GrpcConnection]).
+/// Rejects gRPC calls and responses that exceed the memory budgets ([CallMemory]), and fails calls
+/// whose requests do not arrive in time ([GrpcConnection]).
 final class CallMemoryInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -38,13 +38,13 @@ final class CallMemoryInterceptor implements ServerInterceptor {
         }
         connection.await(memory);
         if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
-            call.setOnReadyThreshold(1); // Now it is ready if it has sent everything.
+            call.setOnReadyThreshold(1); // `isReady` now means that everything has been sent.
         }
         return new Arriving<>(next.startCall(guarded, headers), guarded, connection);
     }
 
-    /// The call as its service sees it. If the call has ended or an answer was refused, further
-    /// messages of the service are dropped.
+    /// The call as its service sees it. Once the call has ended or a response was rejected, further
+    /// messages from the service are dropped.
     private static final class Guarded<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final CallMemory memory;
         private boolean isClosed;
@@ -54,8 +54,9 @@ final class CallMemoryInterceptor implements ServerInterceptor {
             this.memory = memory;
         }
 
-        /// Passes the complete request to the service, unless the call has ended. A service
-        /// finishes a single answer even if its client leaves, but not a stream.
+        /// Returns whether the complete request may go to the service, which it may unless the call
+        /// has ended. A service finishes a unary call even if the client disconnects, but not a
+        /// stream.
         synchronized boolean ask() {
             var type = getMethodDescriptor().getType();
             if (!isClosed && type == MethodType.UNARY) {
@@ -95,8 +96,7 @@ final class CallMemoryInterceptor implements ServerInterceptor {
             }
         }
 
-        /// A client repeats a stream when the member is unavailable, and gives up after other
-        /// failures.
+        /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
         private Status full(long bytes) {
             var full = memory.answersFull(bytes);
             return getMethodDescriptor().getType().serverSendsOneMessage()

@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// An HTTP response that is sent in parts ([StreamedBody]). It may last for days, so a client is
-/// judged by whether it reads anything at all.
+/// An HTTP response that is sent in chunks ([StreamedBody]). It may last for days, so the timeout
+/// applies only to a client that makes no progress at all.
 @SuppressWarnings("FutureReturnValueIgnored") // as in Http11Connection
 final class ChunkedResponse implements StreamedBody.Output {
     private final ChannelHandlerContext context;
@@ -29,8 +29,8 @@ final class ChunkedResponse implements StreamedBody.Output {
     private long sentBefore;
     private boolean waitedBefore;
 
-    /// @param answerNanosMax a client that reads nothing for this time, and at most twice as long,
-    ///   is disconnected
+    /// @param responseTimeoutNanos a client that reads nothing is disconnected after one to two
+    ///   times this duration
     /// @param onEnd runs on the event loop when the body is complete
     ChunkedResponse(
             ChannelHandlerContext context,
@@ -58,7 +58,7 @@ final class ChunkedResponse implements StreamedBody.Output {
         }
     }
 
-    /// The connection has ended, or the body.
+    /// Called when the connection has closed or the body has ended.
     void stop() {
         isOver = true;
         timer.cancel(false);

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 
-/// Knows the owner of a connection of either protocol, and applies the limits that follow from it.
+/// Tracks the owner of a connection of either protocol, and applies that owner's limits.
 ///
-/// Each request is charged to its own owner. What belongs to no single request, such as buffers and
-/// incomplete heads, is charged to the owner of the connection: that of its latest request, where
-/// trusted requests take precedence, and then ordinary ones. Before the first request, it is the
-/// client's address, untrusted.
+/// Each request is charged to its own owner. Memory that belongs to no single request, such as
+/// buffers and incomplete heads, is charged to the connection's owner: the owner of its latest
+/// request, with trusted requests taking precedence, and then ordinary ones. Before the first
+/// request, the owner is the client's address, untrusted.
 ///
-/// Belongs to the event loop of the connection.
+/// Confined to the connection's event loop.
 final class ClientConnection {
     /// What all connections of a port share.
     record Shared(
@@ -62,7 +62,7 @@ final class ClientConnection {
         this.slot = admitted;
     }
 
-    /// Is it within the limit of connections?
+    /// Whether the connection is within the connection limit.
     boolean isAdmitted() {
         return slot != null;
     }

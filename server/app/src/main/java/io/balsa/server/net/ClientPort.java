@@ -24,30 +24,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// The client port: gRPC services and an [HttpHandler] on one listening port.
 ///
 /// With TLS, clients that offer both HTTP/1.1 and HTTP/2 in ALPN get HTTP/1.1. gRPC clients offer
-/// only HTTP/2 and get that.
+/// only HTTP/2.
 ///
-/// Services and handler are called on event loops, so they must not block. They may answer from any
-/// thread.
+/// The services and the handler are called on event loops, so they must not block. They may respond
+/// from any thread.
 public final class ClientPort implements AutoCloseable {
     /// The protocols to offer in ALPN, in order of preference.
     public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_1_1, NettyTls.HTTP_2);
 
     private static final int ACCEPT_BACKLOG_MAX = 1024;
 
-    /// What a connection may send before a service reads it. [CallMemory] does not count that, and
-    /// gRPC would let it grow to 8 MiB.
+    /// The flow-control window: what a connection may send before a service reads it. [CallMemory]
+    /// does not count these bytes, and gRPC would let the window grow to 8 MiB.
     private static final int WINDOW_BYTES = 1 << 20;
 
-    /// The shortest time between pings of a client. Clients may ping every 5 seconds, as in etcd.
-    /// But after a ping that was delayed the next one seems early, and gRPC closes an idle
-    /// connection at the third early one, however long ago the others were.
+    /// The minimum interval between client pings. Clients may ping every 5 seconds, as in etcd. But
+    /// a delayed ping makes the next one look early, and gRPC closes an idle connection on the
+    /// third early ping, however long ago the others were.
     static final long KEEP_ALIVE_NANOS_MIN = SECONDS.toNanos(1);
 
-    /// A client may cancel all its calls twice within this time. One that resets more streams only
-    /// wants to keep the port busy.
+    /// A client may cancel all its calls twice within this window. More resets are treated as a
+    /// rapid-reset attack.
     private static final int RESETS_WINDOW_SECONDS = 10;
 
-    /// The time for closing connections after clients were disconnected.
+    /// How long to wait for connections to close after a forced shutdown.
     private static final long CUT_OFF_NANOS = SECONDS.toNanos(1);
 
     private final Server server;
@@ -78,15 +78,15 @@ public final class ClientPort implements AutoCloseable {
 
     private void onEndOfThread() {
         if (!isClosing.get()) {
-            failure.complete(new IllegalStateException("a thread of the client port has ended"));
+            failure.complete(
+                    new IllegalStateException("an event loop of the client port has terminated"));
         }
     }
 
-    /// Starts to listen, without TLS. Each IP address is one owner.
+    /// Starts listening in plaintext, with one owner per IP address.
     ///
-    /// @param address its port may be 0 for any free one
-    /// @throws IOException if the address cannot be used, for example because another process uses
-    ///   it
+    /// @param address port 0 selects a free port
+    /// @throws IOException if the address cannot be bound, for example because it is in use
     public static ClientPort open(
             InetSocketAddress address,
             List<? extends BindableService> services,
@@ -101,13 +101,12 @@ public final class ClientPort implements AutoCloseable {
                 null);
     }
 
-    /// Starts to listen.
+    /// Starts listening.
     ///
-    /// @param addresses all with the same port. For a single one, it may be 0 for any free one
+    /// @param addresses all with the same port; with a single address, port 0 selects a free port
     /// @param classifier decides whose share of the limits a request uses
-    /// @param tls for all connections; null for none
-    /// @throws IOException if the address cannot be used, for example because another process uses
-    ///   it
+    /// @param tls applies to all connections; null for plaintext
+    /// @throws IOException if an address cannot be bound, for example because it is in use
     public static ClientPort open(
             List<InetSocketAddress> addresses,
             Handlers handlers,
@@ -150,7 +149,8 @@ public final class ClientPort implements AutoCloseable {
 
     private static IOException cannotListen(InetSocketAddress address, IOException failure) {
         return new IOException(
-                "cannot listen for clients on %s: is the port free, and the address ours?"
+                ("cannot listen for clients on %s: check that the port is free and"
+                                + " the address is local")
                         .formatted(address),
                 failure);
     }
@@ -165,14 +165,15 @@ public final class ClientPort implements AutoCloseable {
         return calls;
     }
 
-    /// Completes with the reason when the port cannot serve any more: it is out of memory, or one
-    /// of its threads has ended.
+    /// Completes with the cause when the port can no longer serve: it is out of memory, or one of
+    /// its event loops has terminated.
     public CompletableFuture<Throwable> failure() {
         return failure.copy();
     }
 
-    /// Accepts no more connections and calls, waits for open requests within the limits, then
-    /// disconnects the rest: gRPC clients get `CANCELLED`. End long-lived streams first.
+    /// Stops accepting connections and calls, waits up to the drain timeout for requests in
+    /// progress, then disconnects the rest: gRPC clients get `CANCELLED`. End long-lived streams
+    /// first.
     @Override
     public void close() {
         isClosing.set(true);
@@ -191,7 +192,7 @@ public final class ClientPort implements AutoCloseable {
 
     /// Sets gRPC's own limits.
     private static void limit(NettyServerBuilder builder, ClientPortLimits limits) {
-        // What is too large is refused by CallMemory, in words that say what to do.
+        // CallMemory rejects oversized messages, with a more helpful error.
         builder.maxInboundMessageSize(Integer.MAX_VALUE)
                 .flowControlWindow(WINDOW_BYTES)
                 .handshakeTimeout(limits.patience().handshakeNanosMax(), NANOSECONDS)
@@ -203,7 +204,7 @@ public final class ClientPort implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true);
     }
 
-    /// Half of the processors. The other half applies commands and writes the log.
+    /// Half of the CPUs. The other half applies commands and writes the log.
     private static int threads() {
         return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }

@@ -4,16 +4,16 @@ import java.util.concurrent.TimeUnit;
 
 /// The limits of the client port.
 ///
-/// @param connectionsMax the most open connections; a further one displaces another, see
-///   [io.balsa.server.net.limit.ConnectionLimit]
-/// @param callsPerConnectionMax the most gRPC calls at the same time on one connection; clients
-///   wait with further ones, or they are refused. If a client cancels more than twice as many in 10
-///   s, the connection is closed
-/// @param httpHeadBytesMax the largest request line (414), and the largest headers (431)
-/// @param httpBodyBytesMax the largest body of an HTTP request (413)
-/// @param grpcMessageBytesMax the largest gRPC message (`INVALID_ARGUMENT`)
-/// @param memory the most memory for messages of all clients together
-/// @param patience how long the port waits for clients
+/// @param connectionsMax the maximum number of open connections; a further one displaces another,
+///   see [io.balsa.server.net.limit.ConnectionLimit]
+/// @param callsPerConnectionMax the maximum number of concurrent gRPC calls per connection; further
+///   calls wait in the client or are rejected. A client that cancels more than twice as many in 10
+///   s is disconnected
+/// @param httpHeadBytesMax the maximum size of the request line (414), and of the headers (431)
+/// @param httpBodyBytesMax the maximum size of an HTTP request body (413)
+/// @param grpcMessageBytesMax the maximum size of a gRPC message (`INVALID_ARGUMENT`)
+/// @param memory the memory limits for the messages of all clients
+/// @param timeouts how long the port waits for clients
 public record ClientPortLimits(
         int connectionsMax,
         int callsPerConnectionMax,
@@ -23,24 +23,25 @@ public record ClientPortLimits(
         Memory memory,
         Timeouts patience) {
 
-    /// What each connection may use for answers, even if others have used up everything. All of
-    /// them together: a quarter of the memory for answers.
+    /// The response memory that each connection may use even if the shared budget is exhausted.
+    /// Across all connections, this adds up to a quarter of that budget.
     long ownAnswerBytes() {
         return memory.responseBytesMax() / 4 / connectionsMax;
     }
 
-    /// The most memory for messages of all clients together. Each principal gets a share, see
+    /// The memory limits for the messages of all clients. Each principal gets a share, see
     /// [io.balsa.server.net.limit.SharedBudget]. Open calls, lease renewals and health probes have
-    /// budgets in addition, whose sizes follow from these.
+    /// additional budgets, sized from these.
     ///
-    /// @param requestBytesMax for requests that have arrived, completely or partly, and have no
-    ///   answer yet; beyond that 503 or `RESOURCE_EXHAUSTED`
-    /// @param responseBytesMax for answers that clients have not read yet; beyond that the same
+    /// @param requestBytesMax for requests that have fully or partly arrived and have no response
+    ///   yet; beyond it, 503 or `RESOURCE_EXHAUSTED`
+    /// @param responseBytesMax for responses that clients have not read yet; beyond it, the same
+    ///   errors
     public record Memory(long requestBytesMax, long responseBytesMax) {
         public static final int REQUEST_HEAP_PERCENT = 15;
         public static final int ANSWER_HEAP_PERCENT = 25;
 
-        /// Percentages of Java's largest heap.
+        /// Sizes the limits as percentages of the maximum heap.
         public static Memory ofHeap(int requestPercent, int answerPercent) {
             var percent = Runtime.getRuntime().maxMemory() / 100;
             return new Memory(requestPercent * percent, answerPercent * percent);
@@ -49,13 +50,13 @@ public record ClientPortLimits(
 
     /// How long the port waits for clients, in nanoseconds.
     ///
-    /// @param handshakeNanosMax until the first bytes, and until the end of the HTTP/2 handshake;
-    ///   then the connection is closed
-    /// @param requestNanosMax until a request, or the next message of a stream, is complete; then
-    ///   408 or `DEADLINE_EXCEEDED`
-    /// @param answerNanosMax until a client has read an HTTP answer, or has answered a ping on its
-    ///   gRPC connection; then the connection is closed
-    /// @param drainNanosMax until open requests have finished when the port is closed; then they
+    /// @param handshakeTimeoutNanos for the first bytes, and for the HTTP/2 handshake; then the
+    ///   connection is closed
+    /// @param requestTimeoutNanos for a request, or the next message of a stream, to arrive
+    ///   completely; then 408 or `DEADLINE_EXCEEDED`
+    /// @param responseTimeoutNanos for a client to read an HTTP response, or to acknowledge a gRPC
+    ///   keep-alive ping; then the connection is closed
+    /// @param drainTimeoutNanos for requests in progress to finish when the port closes; then they
     ///   are cancelled
     public record Timeouts(
             long handshakeNanosMax,

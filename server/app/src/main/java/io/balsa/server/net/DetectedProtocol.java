@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
 
-/// The protocol of a connection, judging by its first bytes.
+/// The protocol of a connection, detected from its first bytes.
 enum DetectedProtocol {
     /// More bytes are needed.
     UNDECIDED,
@@ -20,7 +20,7 @@ enum DetectedProtocol {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
     private static final int TLS_HANDSHAKE = 0x16;
 
-    /// Judges the readable bytes of `buffer`, without consuming them.
+    /// Inspects the readable bytes of `buffer` without consuming them.
     static DetectedProtocol of(ByteBuf buffer) {
         var length = Math.min(buffer.readableBytes(), PREFACE.length);
         for (var i = 0; i < length; i++) {

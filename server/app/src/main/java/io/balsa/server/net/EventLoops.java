@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// The threads for the clients' sockets: epoll where available, otherwise NIO.
+/// The event loops for client sockets: epoll where available, otherwise NIO.
 ///
-/// With NIO, a client that had already sent its next request can leave unnoticed while it waits for
-/// an answer, because nothing is read then.
+/// With NIO, a client that has pipelined its next request can disconnect unnoticed while it waits
+/// for a response, because reading is paused then.
 ///
-/// @param listener the class of listening sockets for these threads
+/// @param listener the server channel class for these event loops
 public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> listener) {
     private static final String THREAD_NAME = "client-port";
 
     private static final FastThreadLocal<Executor> CURRENT = new FastThreadLocal<>();
 
-    /// Runs tasks on the present thread, later, if that serves clients' sockets; otherwise null.
+    /// The current thread's event loop, or null if this thread is not one of them.
     public static @Nullable Executor current() {
         return CURRENT.getIfExists();
     }
@@ -53,7 +53,7 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> li
                         NioServerSocketChannel.class);
     }
 
-    /// Completes when one of the threads has ended, for whatever reason.
+    /// Completes when any of the threads has terminated, for whatever reason.
     CompletableFuture<Void> end() {
         var end = new CompletableFuture<Void>();
         group.forEach(loop -> loop.terminationFuture().addListener(_ -> end.complete(null)));

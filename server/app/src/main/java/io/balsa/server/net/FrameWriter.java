@@ -7,7 +7,7 @@ import io.netty.channel.Channel;
 
 /// Writes data frames on a connection that gRPC serves.
 final class FrameWriter {
-    /// Where calls find that of their connection.
+    /// The call attribute that holds the connection's writer.
     static final Attributes.Key<FrameWriter> KEY = Attributes.Key.create("balsa.frames");
 
     private final Channel channel;
@@ -17,8 +17,8 @@ final class FrameWriter {
     /// Only used on the event loop.
     private boolean isFlushDue;
 
-    /// @param grpc gRPC's handler of the connection
-    /// @param memory of the port
+    /// @param grpc gRPC's handler for the connection
+    /// @param memory the port's memory budgets
     FrameWriter(Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory memory) {
         this.channel = channel;
         this.grpc = grpc;
@@ -33,14 +33,14 @@ final class FrameWriter {
         return memory;
     }
 
-    /// The stream of the call that begins now. Call it where gRPC calls the service.
+    /// The stream id of the call that is starting. Must be called from gRPC's `startCall`.
     int lastStream() {
         return grpc.connection().remote().lastStreamCreated();
     }
 
-    /// Writes data of a stream. Any thread may call it.
+    /// Writes data on a stream. Thread-safe.
     ///
-    /// @param onEnd is called on the event loop when the data was sent, or never will be
+    /// @param onEnd runs on the event loop once the write has succeeded or failed
     void write(int stream, ByteBuf data, Runnable onEnd) {
         channel.eventLoop()
                 .execute(() -> {
@@ -59,7 +59,8 @@ final class FrameWriter {
                 });
     }
 
-    /// After the writes that wait already, so that all streams of a client share one system call.
+    /// Flushes after the writes already queued, so that all streams of a client share one system
+    /// call.
     private void flushSoon() {
         if (!isFlushDue) {
             isFlushDue = true;

@@ -5,14 +5,13 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 
-/// Protects HTTP/1.1 connections from gRPC's server, which takes them for connections of its own
-/// that have not finished their handshake. It would close them after its time-out, and does not
-/// know about open requests. This handler is the last in the pipeline, where gRPC's commands
-/// arrive.
+/// Shields HTTP/1.1 connections from the gRPC server, which sees them as its own connections stuck
+/// in the handshake. It would close them after its handshake timeout, and knows nothing of their
+/// requests in progress. This handler is last in the pipeline, where gRPC's commands arrive.
 final class GrpcCommandHandler extends ChannelOutboundHandlerAdapter {
     private boolean draining;
 
-    /// The server shuts down. Open requests may finish.
+    /// The server is shutting down. Requests in progress may finish.
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise closed) {
         draining = true;
@@ -20,8 +19,8 @@ final class GrpcCommandHandler extends ChannelOutboundHandlerAdapter {
         context.pipeline().fireUserEventTriggered(new Http11Connection.Drain());
     }
 
-    /// gRPC only writes its command to close at once here: either because the handshake seems to
-    /// take too long, which is wrong, or because the time for shutting down is over.
+    /// The only command that gRPC writes here is a forced close: either for its handshake timeout,
+    /// which does not apply, or because the drain timeout has expired.
     @Override
     public void write(ChannelHandlerContext context, Object command, ChannelPromise written) {
         ReferenceCountUtil.release(command);

@@ -15,31 +15,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Limits the memory of the requests on one gRPC connection, and the time in which they must
-/// arrive.
+/// Limits the memory of the requests on one gRPC connection, and the time they may take to arrive.
 ///
-/// One timer checks all calls of a connection. So a call that arrives at once, like nearly all,
-/// needs none.
+/// One timer checks all calls of a connection, so the common call that arrives in one read needs no
+/// timer of its own.
 ///
-/// A stream that does not become an admitted, trusted call counts as a penalty for the connection's
-/// throttle. That includes unknown methods, which gRPC refuses itself. Runs on the connection's
-/// event loop only.
+/// A stream that does not become an admitted, trusted call is a penalty for the connection's
+/// throttle. This includes unknown methods, which gRPC rejects itself. Confined to the connection's
+/// event loop.
 final class GrpcConnection {
-    /// Where calls find their connection.
+    /// The call attribute that holds the connection.
     static final Attributes.Key<GrpcConnection> KEY = Attributes.Key.create("balsa.connection");
 
     /// One connection may use a quarter of the memory for ordinary requests and open calls. That
     /// protects other clients of the same owner.
     private static final int SHARE = 4;
 
-    /// Without a login a client needs few streams, and each must be cancelled when its connection
-    /// ends.
+    /// An unauthenticated client needs few streams, and each must be cancelled when its connection
+    /// closes.
     private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
 
-    /// A late call is ended after at most this fraction of its time has passed in addition.
+    /// Checks per request timeout, which bounds how late an expired call is failed.
     private static final int LOOKS_PER_TIMEOUT = 8;
 
-    /// A client can provoke these without end.
+    /// Rejections that a client can provoke indefinitely.
     private static final Set<Status.Code> REFUSALS =
             Set.of(
                     Status.Code.RESOURCE_EXHAUSTED,
@@ -57,7 +56,8 @@ final class GrpcConnection {
     private final ClientConnection client;
     private final Set<CallMemory> arriving = new LinkedHashSet<>();
 
-    /// The calls that got memory for messages that arrive at once, during the current read.
+    /// The calls that, during the current read, took memory reserved for messages that arrive in
+    /// one read.
     private final List<CallMemory> urgent = new ArrayList<>();
 
     private boolean isWatching;
@@ -71,7 +71,7 @@ final class GrpcConnection {
         this.client = client;
         this.requestNanosMax = limits.patience().requestNanosMax();
         var budgets = client.memory().ordinary();
-        // Even with a small heap, there is room for two of the largest messages.
+        // Even a small heap must fit two messages of the maximum size.
         var share = budgets.requests().bytesMax() / SHARE;
         this.requests = new FixedBudget(Math.max(share, 2L * limits.grpcMessageBytesMax()));
         this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
@@ -102,7 +102,7 @@ final class GrpcConnection {
         wastedStreams++;
     }
 
-    /// There is room for the call of the latest stream.
+    /// The call on the latest stream was admitted.
     void onAdmitted(Classification call) {
         admittedCalls++;
         if (call.isTrusted()) {
@@ -123,14 +123,14 @@ final class GrpcConnection {
         return admittedCalls;
     }
 
-    /// The call is refused unless its message is complete at the end of the current read.
+    /// Rejects the call unless its message is complete at the end of the current read.
     void expectAtOnce(CallMemory call) {
         if (urgent.isEmpty() || urgent.getLast() != call) {
             urgent.add(call);
         }
     }
 
-    /// The memory for its answers when there is no other.
+    /// The fallback budget for responses when the shared one is exhausted.
     FixedBudget ownAnswers() {
         return ownAnswers;
     }
@@ -172,7 +172,7 @@ final class GrpcConnection {
                 arriving.remove(call);
                 call.refuse(
                         Status.DEADLINE_EXCEEDED.withDescription(
-                                "the rest of the request did not come within"
+                                "the request did not arrive completely within"
                                         + " limits.request_timeout_ms"));
             }
         }

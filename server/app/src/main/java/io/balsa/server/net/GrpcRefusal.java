@@ -10,9 +10,9 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 
-/// Closes a connection before gRPC sees it, so that the client can read the reason. It sends a
-/// `GOAWAY` that gRPC's clients report as `RESOURCE_EXHAUSTED`. It claims to have seen all streams,
-/// because clients would repeat unseen ones at once.
+/// Closes a connection before gRPC sees it, in a way that lets the client read the reason. It sends
+/// a `GOAWAY` that gRPC clients report as `RESOURCE_EXHAUSTED`. The frame claims to have seen all
+/// streams, because clients would retry unseen ones immediately.
 final class GrpcRefusal {
     /// How long the client has to read the reason.
     private static final long LINGER_SECONDS = 1;

@@ -35,20 +35,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
-/// One HTTP/1.1 connection. It processes one request at a time. Requests that a client sends ahead
-/// wait, and then nothing more is read, so answers are sent in order. Runs on the connection's
-/// event loop only.
+/// One HTTP/1.1 connection. It processes one request at a time: pipelined requests are queued and
+/// reading pauses, so responses are sent in order. Confined to the connection's event loop.
 ///
-/// It closes through its own context, because closing the channel would go to gRPC's handler
-/// ([GrpcCommandHandler]). It ignores the results of writing and closing: if one fails, the
-/// connection is gone, and `channelInactive` is called.
+/// It closes through its own context, because closing the channel would reach gRPC's handler
+/// ([GrpcCommandHandler]). It ignores the results of writes and closes: if one fails, the
+/// connection is gone and `channelInactive` follows.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Http11Connection extends ChannelInboundHandlerAdapter {
-    /// The event that ends the connection after the request in progress.
+    /// The event that closes the connection after the request in progress.
     record Drain() {}
 
-    /// How long the rest of a refused request is read and dropped. If a connection is closed with
-    /// unread data, the system resets it, and the client may never see the reason.
+    /// How long the rest of a rejected request is read and discarded. Closing a socket with unread
+    /// data resets the connection, and the client may never see the reason.
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
 
     /// The statuses that count as a penalty for the connection's throttle.
@@ -87,7 +86,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private @Nullable ChunkedResponse streamed;
 
-    /// Serves `handler`; or answers everything with `refusal` and closes.
+    /// Serves `handler`, or, if `rejection` is set, responds with it and closes.
     Http11Connection(
             HttpHandler handler,
             ClientPortLimits limits,
@@ -186,14 +185,14 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         memory.look(failure);
         if (failure instanceof IOException) {
-            LOG.debug("lost the connection of {}", context.channel().remoteAddress(), failure);
+            LOG.debug("lost the connection to {}", context.channel().remoteAddress(), failure);
         } else {
-            UNEXPECTED.log("closing the connection of a client", failure);
+            UNEXPECTED.log("closing a client connection", failure);
         }
         context.close();
     }
 
-    /// One read may bring thousands of requests. Those for which there is no room are refused when
+    /// One read may contain thousands of requests. Those that exceed the budget are rejected when
     /// their turn comes.
     private void keep(Object message) {
         if (roomAhead.bytes() == 0) {
@@ -265,7 +264,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Prepares an answer. The result sends it, and runs on the event loop.
+    /// Prepares a response. The returned task sends it, and must run on the event loop.
     private Runnable sending(
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
@@ -280,7 +279,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         return () -> send(context, arrived, encoded, room);
     }
 
-    /// The answer, or one that says that there is no room for it.
+    /// The response, or a 503 if it exceeds the memory budget.
     private HttpResponse fitting(HttpResponse response, Reservation room) {
         var bytes = response.body().remaining();
         return room.add(bytes) || bytes <= limits.ownAnswerBytes()
@@ -290,7 +289,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private FullHttpResponse broken(PartialHttpRequest arrived, Throwable failure) {
         memory.look(failure);
-        UNEXPECTED.log("could not answer " + arrived, failure);
+        UNEXPECTED.log("could not handle " + arrived, failure);
         var response = HttpResponse.error(500, "internal error, see the log of this member");
         return encoded(response, arrived.isHead());
     }
@@ -303,7 +302,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         arrived.release();
         if (state == State.ENDED) {
             room.release();
-            return; // The client has left.
+            return; // The client has disconnected.
         }
         if (arrived.isTrusted() && REFUSALS.contains(response.status().code())) {
             client.throttle().penalize(PENALTIES_PER_REQUEST);
@@ -335,10 +334,10 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             StreamedBody body) {
         if (state == State.ENDED) {
             arrived.release();
-            return; // The client has left.
+            return; // The client has disconnected.
         }
         lost.thenRun(arrived::release);
-        // Before HTTP/1.1 there are no chunks. The end of the connection is the end of the body.
+        // HTTP/1.0 has no chunked encoding: closing the connection ends the body.
         var hasChunks = arrived.version().equals(HTTP_1_1);
         var last = !hasChunks || draining || !arrived.keepsAlive();
         HttpUtil.setTransferEncodingChunked(head, hasChunks);
@@ -365,8 +364,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         goOnOrClose(context, sent, last || draining);
     }
 
-    /// The next request is processed only when the answer was sent. Otherwise a client that does
-    /// not read could fill the memory with answers.
+    /// The next request is processed only after the response has been sent. Otherwise a client that
+    /// does not read could fill the heap with responses.
     private void goOn(ChannelHandlerContext context, boolean hasLeft) {
         if (hasLeft && state == State.ANSWERING) {
             state = State.READING;
@@ -375,7 +374,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Closes the connection of a client that does not read its answer.
+    /// Disconnects a client that does not read its response.
     private void awaitReader(ChannelHandlerContext context, ChannelFuture sent) {
         stopTimer();
         if (!sent.isDone()) {
@@ -386,8 +385,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Processes requests that were sent ahead. If a handler answers at once, this method is called
-    /// again; then the running loop continues, so that the stack does not grow.
+    /// Processes pipelined requests. A handler that completes synchronously re-enters this method;
+    /// the running loop then continues instead, so that the stack does not grow.
     private void catchUp(ChannelHandlerContext context) {
         if (catchingUp) {
             return;
@@ -410,8 +409,8 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         client.throttle().setReading(true);
     }
 
-    /// Requests that were sent ahead take up memory, and the answer before them may take days, as
-    /// that of a watch.
+    /// Pipelined requests hold memory, and the response ahead of them, such as a watch, may take
+    /// days.
     private void limitWait(ChannelHandlerContext context) {
         if (timer == null) {
             var patience = limits.patience().requestNanosMax();
@@ -450,7 +449,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!decoder.isWithinRequest()) {
             context.close();
         } else {
-            var why = "the rest of the request did not come within limits.request_timeout_ms";
+            var why = "the request did not arrive completely within" + " limits.request_timeout_ms";
             refuse(context, HttpResponse.error(408, why));
         }
     }

@@ -2,8 +2,8 @@ package io.balsa.server.net;
 
 import io.balsa.server.net.http.HttpResponse;
 
-/// A refused request that no handler sees. The connection is closed, because the following bytes
-/// could be anything.
+/// A request rejected before any handler sees it. The connection is closed, because the bytes that
+/// follow cannot be trusted.
 final class HttpRefusal extends Exception {
     private static final long serialVersionUID = 1;
 

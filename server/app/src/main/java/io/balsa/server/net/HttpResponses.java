@@ -48,8 +48,8 @@ final class HttpResponses {
     static void cutOff(ChannelHandlerContext context) {
         var client = context.channel().remoteAddress();
         LIMITED_LOG.warn(
-                "unread answers",
-                client + " did not read its answer within limits.response_timeout_ms");
+                "unread responses",
+                client + " did not read its response within limits.response_timeout_ms");
         var _ = context.close();
     }
 }

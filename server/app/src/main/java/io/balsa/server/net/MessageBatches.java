@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Sends the responses of one stream, many with one write.
+/// Sends the responses of one stream in batches.
 ///
-/// gRPC gives each message a buffer, a frame and a flush of its own. For short ones that costs much
-/// more than to create them. HTTP/2 does not care where messages begin, so this writes frames with
-/// many. Use it for all messages of a call, and nothing else; gRPC still sends headers and
+/// gRPC gives each message its own buffer, frame and flush, which for short messages costs much
+/// more than creating them. HTTP/2 frames need not align with messages, so this class packs many
+/// into one frame. Use it for all messages of a call or for none; gRPC still sends the headers and
 /// trailers.
 ///
 /// Any thread may use it, but only one at a time may send.
@@ -25,10 +25,10 @@ public final class MessageBatches {
     /// Length-Prefixed-Message).
     private static final int PREFIX_BYTES = 5;
 
-    /// A batch is sent when it has so many bytes.
+    /// A batch is sent when it reaches this size.
     private static final int BATCH_BYTES = 64 << 10;
 
-    /// A client is slow when so many bytes wait for it, and has caught up when only so many do.
+    /// The unsent bytes at which a client counts as slow, and below which it has caught up.
     private static final long SLOW_BYTES = 1 << 20;
 
     private static final long CAUGHT_UP_BYTES = SLOW_BYTES / 4;
@@ -56,28 +56,28 @@ public final class MessageBatches {
         this.memory = ((CallMemory) RequestMemory.KEY.get()).responses().reservation();
     }
 
-    /// For a call that begins. Call it where gRPC calls the service.
+    /// Creates the batcher for a new call. Must be called from gRPC's `startCall`.
     ///
-    /// @param onSent is called on an event loop when some of the batches were sent
-    /// @return null if the client is in this process: then send each message by itself
+    /// @param onSent runs on an event loop whenever a batch has been sent
+    /// @return null for an in-process call, whose messages must be sent individually
     public static @Nullable MessageBatches of(ServerCall<?, ?> call, Runnable onSent) {
         var frames = call.getAttributes().get(FrameWriter.KEY);
         return frames == null ? null : new MessageBatches(call, frames, onSent);
     }
 
-    /// Does so much wait for the client that it should get no more at the moment?
+    /// Whether the backlog is so large that the sender should pause.
     public boolean isSlow() {
         return unsent.get() >= SLOW_BYTES;
     }
 
-    /// Has a client that was slow read most of what waited for it?
+    /// Whether a slow client has read most of its backlog.
     public boolean hasCaughtUp() {
         return unsent.get() < CAUGHT_UP_BYTES;
     }
 
-    /// Adds a message, in parts that do not change any more, to the next batch.
+    /// Adds a message, given as immutable parts, to the next batch.
     ///
-    /// @return is it the first one? Then call [#send] soon
+    /// @return whether it is the first of the batch, in which case [#send] must follow soon
     public boolean add(List<byte[]> message) {
         var isFirst = batch.isEmpty();
         batch.add(message);
@@ -96,8 +96,8 @@ public final class MessageBatches {
         return size;
     }
 
-    /// Sends the messages of the batch. If its owner has used up its share of the memory for
-    /// responses, the call ends instead.
+    /// Sends the batch. If its owner has exhausted its share of response memory, fails the call
+    /// instead.
     public void send() {
         if (batch.isEmpty()) {
             return;
@@ -130,7 +130,7 @@ public final class MessageBatches {
     private void refuse() {
         if (!isRefused) {
             isRefused = true;
-            // A client repeats a stream when the member is unavailable.
+            // Clients retry a stream after UNAVAILABLE.
             close(Status.UNAVAILABLE.withDescription(frames.memory().answersFull(batchBytes)));
         }
         batch.clear();

@@ -48,7 +48,7 @@ final class PartialHttpRequest {
     private final Classification owner;
     private final Reservation room;
 
-    /// In place of `room` while the answer takes long.
+    /// Replaces `memoryReservation` for a long-lived request.
     private final Reservation openRoom;
 
     /// How many bytes of the body are reserved.
@@ -56,9 +56,9 @@ final class PartialHttpRequest {
 
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
 
-    /// Reads the head.
+    /// Parses the head.
     ///
-    /// @throws HttpRefusal if it violates HTTP's rules or a limit
+    /// @throws HttpRejection if it violates HTTP or exceeds a limit
     PartialHttpRequest(
             io.netty.handler.codec.http.HttpRequest head,
             ClientPortLimits limits,
@@ -77,7 +77,7 @@ final class PartialHttpRequest {
             throw new HttpRefusal(400, String.valueOf(wrong.getMessage()));
         }
         if (target.isAsterisk() && method != HttpMethod.OPTIONS) {
-            throw new HttpRefusal(400, "only OPTIONS has the target *");
+            throw new HttpRefusal(400, "the request target * is valid only for OPTIONS");
         }
         this.headers = headers(head);
         var session = TlsPipeline.session(context.pipeline());
@@ -105,12 +105,12 @@ final class PartialHttpRequest {
         return bytes;
     }
 
-    /// The same of a head that has arrived in part.
+    /// The approximate memory of a partly received head.
     static long bytes(RequestDecoder.PartialHead head) {
         return HEAD_BYTES + head.bytes() + (long) HEADER_BYTES * head.headers();
     }
 
-    /// The same of anything that the decoder produces.
+    /// The approximate memory of any decoder output.
     static long bytesOfPart(Object part) {
         return switch (part) {
             case io.netty.handler.codec.http.HttpRequest head -> bytes(head);
@@ -128,20 +128,20 @@ final class PartialHttpRequest {
         return memory.responses(owner);
     }
 
-    /// Must it arrive at once, because memory is nearly full?
+    /// Whether memory is so low that the request must arrive within the current read.
     boolean mayNotWait() {
         return room.mustArriveAtOnce();
     }
 
-    /// The request has an answer, or will never be complete: releases its memory.
+    /// Releases the request's memory, after its response or when it is abandoned.
     void release() {
         room.release();
         openRoom.release();
     }
 
-    /// The answer will take long, and only so many bytes of the body are still needed.
+    /// Converts the request to a long-lived one that retains only `bodyBytes` of its body.
     ///
-    /// @return false if there is no room for another such request
+    /// @return false if the budget for open calls is exhausted
     private boolean stayOpen(long bodyBytes) {
         if (!openRoom.resize(bytes(head) + bodyBytes)) {
             return false;
@@ -162,14 +162,14 @@ final class PartialHttpRequest {
         return HttpUtil.isKeepAlive(head);
     }
 
-    /// Does the client wait for permission before it sends the body (RFC 9110 §10.1.1)?
+    /// Whether the client expects `100 Continue` before it sends the body (RFC 9110 §10.1.1).
     boolean waitsToContinue() {
         return HttpUtil.is100ContinueExpected(head);
     }
 
     /// Adds the next part of the body.
     ///
-    /// @throws HttpRefusal if it violates HTTP's rules or a limit
+    /// @throws HttpRejection if it violates HTTP or exceeds a limit
     void add(HttpContent received) throws HttpRefusal {
         if (received.decoderResult().isFailure()) {
             throw malformed(received.decoderResult().cause());
@@ -186,7 +186,7 @@ final class PartialHttpRequest {
         }
     }
 
-    /// Hands over the complete request, after the last part. This object does not keep the body.
+    /// Returns the complete request, after the last part. This object does not retain the body.
     ///
     /// @param lost see [HttpConnection]
     HttpRequest whole(ChannelHandlerContext context, CompletableFuture<Void> lost) {
@@ -237,8 +237,8 @@ final class PartialHttpRequest {
         if (bytes > limits.httpBodyBytesMax()) {
             throw new HttpRefusal(
                     413,
-                    ("the body has more than %d bytes, the most: send less, or raise"
-                                    + " limits.request_bytes_max, from which that follows")
+                    ("the body exceeds %d bytes: send less, or raise"
+                                    + " limits.request_bytes_max, from which this limit is derived")
                             .formatted(limits.httpBodyBytesMax()));
         }
     }
@@ -248,7 +248,7 @@ final class PartialHttpRequest {
         if (failure instanceof TooLongHttpLineException) {
             throw new HttpRefusal(414, "the request line" + tooLong());
         } else if (failure instanceof TooLongHttpHeaderException) {
-            throw new HttpRefusal(431, "the headers, 100 at most," + tooLong());
+            throw new HttpRefusal(431, "the headers (at most 100)" + tooLong());
         } else if (failure != null) {
             throw malformed(failure);
         }
@@ -258,26 +258,29 @@ final class PartialHttpRequest {
         return new HttpRefusal(400, "not an HTTP/1.1 request: " + why.getMessage());
     }
 
-    /// Refuses well-formed requests for features that are not supported.
+    /// Rejects well-formed requests that need unsupported features.
     private static void checkUnderstood(io.netty.handler.codec.http.HttpRequest head)
             throws HttpRefusal {
         if (head.protocolVersion().majorVersion() != 1) {
-            throw new HttpRefusal(505, "only HTTP/1.1, and HTTP/2 for gRPC, are spoken here");
+            throw new HttpRefusal(
+                    505, "unsupported HTTP version: use HTTP/1.1, or HTTP/2 for gRPC");
         }
         for (var coding : head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING)) {
             if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {
-                throw new HttpRefusal(501, "the only transfer coding known here is chunked");
+                throw new HttpRefusal(
+                        501, "unsupported transfer coding: only chunked is supported");
             }
         }
         for (var expected : head.headers().getAll(HttpHeaderNames.EXPECT)) {
             if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
-                throw new HttpRefusal(417, "nothing but 100-continue can be expected here");
+                throw new HttpRefusal(
+                        417, "unsupported expectation: only 100-continue is supported");
             }
         }
     }
 
     private String tooLong() {
-        return " may have %d bytes (limits.http_head_bytes_max): send less"
+        return " must not exceed %d bytes (limits.http_head_bytes_max)"
                 .formatted(limits.httpHeadBytesMax());
     }
 

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
 
-/// The memory for messages of all clients of a port, and the messages that say when it is used up.
-/// Each kind of work has its own budgets, so it never competes with another kind.
+/// The memory budgets for the messages of all clients of a port, and the errors for when they are
+/// exhausted. Each kind of work has its own budgets, so it never competes with another kind.
 ///
-/// @param exhaustion completes if Java runs out of memory all the same
+/// @param exhaustion completes if the JVM runs out of memory despite the budgets
 record PortMemory(
         Budgets ordinary,
         Budgets renewals,
@@ -22,7 +22,8 @@ record PortMemory(
     /// The budgets of a reserve are this fraction of the ordinary ones.
     private static final int RESERVE_DIVISOR = 16;
 
-    /// More than for requests, because those are refused with a message.
+    /// Larger than the request budget, so that a request is rejected with a message before its
+    /// connection is closed.
     private static final int INPUTS_PER_REQUESTS = 2;
 
     /// The budgets of one kind of work.
@@ -45,7 +46,8 @@ record PortMemory(
         }
     }
 
-    /// Renewals get more for open calls than for the rest: every client may have such a stream.
+    /// Renewals get a larger budget for open calls, because every client may have a keep-alive
+    /// stream.
     static PortMemory of(Memory limits) {
         var reserve =
                 new Memory(
@@ -82,8 +84,8 @@ record PortMemory(
         };
     }
 
-    /// Checks whether something failed because Java is out of memory. Other failures may then have
-    /// gone unnoticed.
+    /// Checks whether a failure was caused by an [OutOfMemoryError], after which other failures may
+    /// have gone unnoticed.
     void look(@Nullable Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
@@ -92,31 +94,34 @@ record PortMemory(
         }
     }
 
-    /// The message for a refused request.
+    /// The message for a rejected request.
     String requestsFull() {
-        return ("the requests in progress of this client or connection use up its share of %d bytes"
-                        + " (limits.request_heap_percent): retry soon, or use another member")
+        return ("the requests in progress of this client or connection exceed its"
+                        + " share of %d bytes (limits.request_heap_percent): retry later,"
+                        + " or use another member")
                 .formatted(ordinary.requests().bytesMax());
     }
 
     /// The message for a connection that is closed, in the log.
     String inputsFull() {
-        return ("the incomplete and unread requests of a client use up its share of %d bytes: a"
-                        + " connection was closed")
+        return ("closed a connection: the client's incomplete and unread requests"
+                        + " exceed its share of %d bytes")
                 .formatted(ordinary.inputs().bytesMax());
     }
 
-    /// The message for a refused stream.
+    /// The message for a rejected stream.
     String openCallsFull() {
-        return "the streams and lock waits of this client or connection use up its share of the"
-                + " memory for open calls (limits.request_heap_percent): use another member";
+        return "the streams and lock waits of this client or connection exceed"
+                + " its share of the memory for open calls"
+                + " (limits.request_heap_percent): use another member";
     }
 
-    /// The message for a response that cannot be sent. The request was carried out.
+    /// The message for a response that cannot be sent. The request was executed.
     String answersFull(long bytes) {
-        return ("no room for a response of %d bytes in this client's share of %d bytes for unread"
-                        + " responses (limits.response_heap_percent). If this was a write, it was"
-                        + " applied. Request less at once, or use another member")
+        return ("a response of %d bytes exceeds this client's share of %d bytes"
+                        + " for unread responses (limits.response_heap_percent). If this"
+                        + " was a write, it was applied. Request less data, or use another"
+                        + " member")
                 .formatted(bytes, ordinary.responses().bytesMax());
     }
 }

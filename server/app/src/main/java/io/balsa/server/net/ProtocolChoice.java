@@ -36,12 +36,12 @@ final class ProtocolChoice implements ProtocolNegotiator {
     private static final String DECODER = "http-decoder";
     private static final String ENCODER = "http-encoder";
 
-    /// This many connections over the limit get a message. Further ones are closed at once, because
-    /// each needs a file descriptor until its protocol is known.
+    /// This many connections over the limit get an error message. Further ones are closed
+    /// immediately, because each holds a file descriptor until its protocol is known.
     private static final int REFUSED_IN_WORDS_MAX = 32;
 
-    /// So many streams of a connection may outlast their calls without counting as memory. Any
-    /// client has some, until it has read their status.
+    /// This many streams per connection may outlive their calls without being charged. Every client
+    /// has a few, until it has read their status.
     private static final int ENDING_STREAMS_MAX = 8;
 
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
@@ -52,7 +52,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
     private final PortMemory memory;
     private final @Nullable NettyTls tls;
 
-    /// @param tls for all connections; null for none
+    /// @param tls applies to all connections; null for plaintext
     ProtocolChoice(
             HttpHandler handler,
             ClientPortLimits limits,
@@ -110,7 +110,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
             }
         }
 
-        /// Keeps the event with which gRPC starts to negotiate until the protocol is known.
+        /// Holds back gRPC's negotiation event until the protocol is known.
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof TlsDetector.Plaintext) {
@@ -130,14 +130,14 @@ final class ProtocolChoice implements ProtocolNegotiator {
             }
             var first = DetectedProtocol.of(in);
             if (inTheClear) {
-                refuse(context, in, "this port speaks TLS only: use https://");
+                refuse(context, in, "this port requires TLS: use https://");
                 return;
             }
             switch (first) {
                 case UNDECIDED -> {}
                 case HTTP2 -> speakGrpc(context, in);
                 case HTTP1 -> speakHttp(context, tooMany ? tooManyConnections() : null);
-                case TLS -> refuse(context, in, "this port speaks plain text, not TLS");
+                case TLS -> refuse(context, in, "this port serves plaintext, not TLS");
                 case GARBAGE -> refuse(context, in, "neither HTTP/1.1 nor HTTP/2");
             }
         }
@@ -194,7 +194,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
 
         private void speakHttp(ChannelHandlerContext context, @Nullable HttpResponse refusal) {
             if (context.channel().config() instanceof EpollSocketChannelConfig socket) {
-                // Seconds. A silent stream has no other way to notice that its client is gone.
+                // In seconds. An idle stream has no other way to detect a dead client.
                 socket.setTcpKeepIdle(60).setTcpKeepIntvl(15).setTcpKeepCnt(4);
             }
             var pipeline = context.pipeline();
@@ -218,12 +218,12 @@ final class ProtocolChoice implements ProtocolNegotiator {
         }
 
         private String tooManyWords() {
-            return "too many connections, limits.connections_max is %d: ask another member"
+            return ("too many connections, limits.connections_max is %d: use another" + " member")
                     .formatted(limits.connectionsMax());
         }
     }
 
-    /// Looks after the memory of a gRPC connection.
+    /// Updates the memory accounting of a gRPC connection.
     private final class MemoryWatch extends ChannelInboundHandlerAdapter {
         private final GrpcConnection connection;
         private final InputMemory inputs;

@@ -19,7 +19,7 @@ final class TlsPipeline {
         return tls == null ? null : tls.engine().getSession();
     }
 
-    /// Sends TLS's end of data. Without it, the other side may take the end for an attack.
+    /// Sends TLS `close_notify`. Without it, the peer may suspect a truncation attack.
     static void sayGoodbye(ChannelPipeline pipeline) {
         var tls = pipeline.get(SslHandler.class);
         if (tls != null) {

@@ -4,8 +4,8 @@ import io.balsa.raft.transport.RateLimitedLog;
 
 import org.slf4j.Logger;
 
-/// Logs unexpected failures, which a client may be able to cause a thousand times a second: one
-/// line for each kind, at most once a minute. Stack traces are logged at the level debug.
+/// Logs unexpected failures, which a client may be able to trigger thousands of times per second:
+/// at most one line per kind per minute. Stack traces are logged at debug level.
 public final class UnexpectedErrorLog {
     private final Logger log;
     private final RateLimitedLog rateLimitedLog;
@@ -21,9 +21,9 @@ public final class UnexpectedErrorLog {
     public void log(String what, Throwable failure) {
         log.debug("{}", what, failure);
         var trace = failure.getStackTrace();
-        var place = trace.length == 0 ? "an unknown place" : trace[0].toString();
+        var place = trace.length == 0 ? "an unknown location" : trace[0].toString();
         rateLimitedLog.warn(
                 failure.getClass() + place,
-                "%s: %s, at %s (all of it at the level debug)".formatted(what, failure, place));
+                "%s: %s, at %s (stack trace at debug level)".formatted(what, failure, place));
     }
 }

@@ -9,10 +9,10 @@ import io.netty.channel.ChannelPromise;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Copies the small writes between two flushes into one buffer.
+/// Coalesces the small writes between two flushes into one buffer.
 ///
-/// HTTP/2 writes an answer as six buffers of some bytes each. To queue, send and release each of
-/// them costs more than to copy it. Belongs to the event loop of one connection.
+/// HTTP/2 writes a response as six tiny buffers. Queueing, sending and releasing each costs more
+/// than copying it. Confined to the event loop of one connection.
 final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
     private static final int SMALL_BYTES_MAX = 1 << 10;
     private static final int JOINED_BYTES_MAX = 8 << 10;
@@ -48,13 +48,13 @@ final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
         var _ = context.close(promise);
     }
 
-    /// What was written last fails now, and its memory is released.
+    /// Fails the pending writes, which releases their memory.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         passOn(context);
     }
 
-    /// The buffer has no spare room, because it may wait for a client that does not read.
+    /// The buffer is sized exactly, because it may wait a long time for a slow client.
     private void passOn(ChannelHandlerContext context) {
         if (buffers.isEmpty()) {
             return;

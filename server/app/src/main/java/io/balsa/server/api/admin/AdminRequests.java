@@ -20,8 +20,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Converts requests for the group. An invalid one causes an [IllegalArgumentException] with a
-/// message for the client.
+/// Converts membership requests. An invalid one causes an [IllegalArgumentException] with a message
+/// for the client.
 final class AdminRequests {
     private AdminRequests() {}
 
@@ -56,7 +56,7 @@ final class AdminRequests {
 
     static Conditional of(MoveRequest request) {
         if (request.getMembersList().isEmpty()) {
-            throw new IllegalArgumentException("name at least one member");
+            throw new IllegalArgumentException("specify at least one member");
         }
         var move = new GroupRequest.Move(addresses(request.getMembersList()));
         return expecting(move, request.hasExpected(), request.getExpected());
@@ -77,7 +77,7 @@ final class AdminRequests {
 
     private static SortedSet<MemberId> ids(List<Long> numbers) {
         if (numbers.isEmpty()) {
-            throw new IllegalArgumentException("name at least one member");
+            throw new IllegalArgumentException("specify at least one member");
         }
         var ids = new TreeSet<MemberId>();
         numbers.forEach(number -> ids.add(id(number)));
@@ -87,7 +87,7 @@ final class AdminRequests {
     private static MemberId id(long number) {
         if (number <= 0) {
             throw new IllegalArgumentException(
-                    "a member id is greater than 0, not " + Long.toUnsignedString(number));
+                    "a member id must be greater than 0, not " + Long.toUnsignedString(number));
         }
         return MemberId.of(number);
     }

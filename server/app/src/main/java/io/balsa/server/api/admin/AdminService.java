@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 
 /// The gRPC service for the administration of this member and its cluster.
 public final class AdminService implements AutoCloseable {
-    /// Each watcher costs a message for every change. The limit is for each owner of a budget.
+    /// Each watcher costs a message for every change. The limit applies per budget owner.
     private static final int WATCHERS_MAX = 64;
 
     private final GroupAdministration group;
@@ -51,7 +51,7 @@ public final class AdminService implements AutoCloseable {
     /// The watchers, with their owners.
     private final Map<StatusWatcher, Object> watchers = new ConcurrentHashMap<>();
 
-    /// @param peerAddress the member's address for other members
+    /// @param peerAddress the member's peer address
     public AdminService(
             MembershipRequests changes,
             StoreRequests requests,
@@ -99,7 +99,7 @@ public final class AdminService implements AutoCloseable {
     private Request<StatusWatcher> watch(ServerStream<MemberStatus> client) {
         return Request.of(call -> {
             if (Collections.frequency(watchers.values(), call.owner()) >= WATCHERS_MAX) {
-                throw errors.tooMany("watches of the status by one client", WATCHERS_MAX);
+                throw errors.tooMany("status watches by one client", WATCHERS_MAX);
             }
             var watcher = new StatusWatcher(client, watchers::remove);
             watchers.put(watcher, call.owner());

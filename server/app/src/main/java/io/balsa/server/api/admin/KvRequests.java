@@ -34,7 +34,7 @@ final class KvRequests {
                     RangeQuery.of(KeyRange.of(bytes(request.getGet().getKey())))
                             .at(revision(request.getGet().getRevision()));
             case OPEN_SESSION -> new Operation.Txn(List.of(), List.of(), List.of());
-            case HISTORY -> throw new IllegalArgumentException("no operation");
+            case HISTORY -> throw new IllegalArgumentException("not an operation");
             case COMMAND_NOT_SET ->
                     throw new IllegalArgumentException(
                             "no command: set put, delete, get, history or open_session");
@@ -43,7 +43,7 @@ final class KvRequests {
 
     private static Operation put(Put put) {
         if (put.getKeepLease() && put.getLease() != 0) {
-            throw new IllegalArgumentException("lease and keep_lease exclude each other");
+            throw new IllegalArgumentException("lease and keep_lease are mutually exclusive");
         }
         var lease = put.getKeepLease() ? null : put.getLease();
         return new Operation.Put(
@@ -77,7 +77,7 @@ final class KvRequests {
             case CONSISTENCY_UNSPECIFIED, CONSISTENCY_LINEARIZABLE, CONSISTENCY_FOLLOWER ->
                     Consistency.LINEARIZABLE;
             case CONSISTENCY_LOCAL -> Consistency.LOCAL;
-            case UNRECOGNIZED -> Consistency.LINEARIZABLE; // Of a later version: the safest.
+            case UNRECOGNIZED -> Consistency.LINEARIZABLE; // From a later version: use the safest.
         };
     }
 }

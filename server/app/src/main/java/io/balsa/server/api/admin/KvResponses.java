@@ -29,7 +29,7 @@ final class KvResponses {
             case GET -> response.setGet(get((RangeResult) result));
             case OPEN_SESSION -> response.setOpenSession(OpenSessionResult.getDefaultInstance());
             case HISTORY -> response.setHistory(history((RangeResult) result));
-            case COMMAND_NOT_SET -> throw new IllegalArgumentException("it was refused before");
+            case COMMAND_NOT_SET -> throw new IllegalArgumentException("rejected earlier");
         }
         return response;
     }

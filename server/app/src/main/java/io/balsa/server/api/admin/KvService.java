@@ -13,7 +13,7 @@ import io.balsa.wire.v1.KVServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
 
-/// The gRPC service for keys, with a single method for all operations.
+/// Balsa's own key-value service: key history, sessions, and basic put, get and delete.
 public record KvService(StoreRequests requests, V1Errors errors) {
 
     public BindableService bind(Pipeline pipeline) {

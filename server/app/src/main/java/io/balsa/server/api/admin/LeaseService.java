@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The gRPC service for leases. Its times are in milliseconds.
+/// The gRPC service for leases with millisecond TTLs.
 public record LeaseService(Leases leases, V1Errors errors) {
 
     public BindableService bind(Pipeline pipeline) {
@@ -33,7 +33,7 @@ public record LeaseService(Leases leases, V1Errors errors) {
         var id = request.getId() == 0 ? Leases.newId() : request.getId();
         var ttlMillis = request.getTtlMillis();
         if (ttlMillis == 0) {
-            throw errors.invalid("ttl_millis is missing: say how long the lease lives");
+            throw errors.invalid("ttl_millis is required");
         }
         return leases.grant(id, ttlMillis < 0 ? Long.MAX_VALUE : ttlMillis)
                 .map(answer ->

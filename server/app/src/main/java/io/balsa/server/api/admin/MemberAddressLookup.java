@@ -8,11 +8,10 @@ import io.balsa.wire.v1.MemberAddress;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The addresses of members, for answers.
+/// Looks up member addresses for responses.
 ///
-/// @param cluster the name of the cluster
-/// @param clientAddresses returns a member's client address, if this member knows it; called for
-///   each answer
+/// @param cluster the cluster name
+/// @param clientAddresses returns a member's client address, if known; called for each response
 public record MemberAddressLookup(
         String cluster, Function<MemberId, Optional<Address>> clientAddresses) {
     MemberAddress of(MemberId member, Membership membership) {

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Sends the member's status to one client until the client leaves. Nothing is queued for a slow
+/// Streams the member's status to one client until it disconnects. Nothing is queued for a slow
 /// client: it gets the latest status when it is ready.
 final class StatusWatcher {
     private final ServerStream<MemberStatus> client;
     private final Consumer<StatusWatcher> onEnd;
 
-    // Protected by the lock of this object, because only one thread at a time may answer a call.
+    // Guarded by this, because only one thread at a time may write to a call.
     private @Nullable Subscription subscription;
     private boolean isOver;
     private boolean isBehind;
 
-    /// @param onEnd told when the client has left
+    /// @param onEnd called when the stream has ended
     StatusWatcher(ServerStream<MemberStatus> client, Consumer<StatusWatcher> onEnd) {
         this.client = client;
         this.onEnd = onEnd;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /// Converts failures for clients: a code, a message, and an [ErrorDetail] in a trailer.
 ///
-/// @param state the state of the group, as this member knows it
+/// @param state this member's view of the cluster
 public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses) {
     static final Metadata.Key<ErrorDetail> DETAIL =
             Metadata.Key.of(
@@ -42,7 +42,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
         return exception(
                 Status.UNAVAILABLE,
                 Reason.REASON_STOPPED,
-                "this member is shutting down: ask another",
+                "this member is shutting down: use another member",
                 false);
     }
 
@@ -50,7 +50,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
         return exception(
                 Status.RESOURCE_EXHAUSTED,
                 Reason.REASON_OVERLOADED,
-                "too many %s, the most is %d".formatted(what, max),
+                "too many %s, the limit is %d".formatted(what, max),
                 false);
     }
 
@@ -59,7 +59,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case RequestFailure known -> of(known);
             case StatusException known -> known;
             default -> {
-                UNEXPECTED.log("could not answer a request", failure);
+                UNEXPECTED.log("could not handle a request", failure);
                 yield Status.INTERNAL
                         .withDescription("internal error, see the log of this member")
                         .asException();
@@ -76,7 +76,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
                 failure.mayHaveHappened());
     }
 
-    /// `NOT_FOUND` is for members only: clients recognise them by it.
+    /// `NOT_FOUND` is reserved for unknown members, because clients rely on it to detect them.
     private static Status code(FailureCategory category) {
         return switch (category) {
             case INVALID, TOO_LARGE -> Status.INVALID_ARGUMENT;
@@ -99,7 +99,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
                     Reason.REASON_INVALID;
             case NOT_FOUND -> Reason.REASON_NOT_FOUND;
             case UNAUTHENTICATED, PERMISSION_DENIED ->
-                    Reason.REASON_UNSPECIFIED; // The code says it.
+                    Reason.REASON_UNSPECIFIED; // The status code is sufficient.
             case TOO_LARGE -> Reason.REASON_TOO_LARGE;
             case SESSION_LOST -> Reason.REASON_SESSION_LOST;
             case ALREADY_FOUNDED -> Reason.REASON_ALREADY_INITIALIZED;
@@ -129,7 +129,8 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
         return code.withDescription(message).asException(trailers);
     }
 
-    /// The detail of a failure whose message is in other words. It may quote a request.
+    /// The detail for a failure whose status carries etcd's message instead of ours. It may quote
+    /// the request.
     ErrorDetail detail(RequestFailure failure) {
         var message = String.valueOf(failure.getMessage());
         return detail(reason(failure.category()), failure.mayHaveHappened())

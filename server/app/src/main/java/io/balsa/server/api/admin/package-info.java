@@ -1,4 +1,4 @@
-/// The gRPC services of the package `balsa.v1`, whose contract is in the module `wire`.
+/// The gRPC services of `balsa.v1`, whose contract is in `server/api`.
 ///
 /// Start with [KvService], [LeaseService] and [AdminService]. [V1Errors] defines the errors.
 @NullMarked

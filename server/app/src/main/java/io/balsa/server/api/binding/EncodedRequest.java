@@ -26,16 +26,16 @@ import java.io.InputStream;
 /// What decoding costs depends on the number of fields, not on their size: a megabyte is one value
 /// or half a million empty messages. So the fields are counted first, which stops at a limit.
 public final class EncodedRequest<Q> {
-    /// A message with so many fields is decoded within microseconds.
+    /// A message with this many fields decodes in microseconds.
     private static final int CHEAP_FIELDS_MAX = 256;
 
     /// A transaction with 10,000 operations has fewer.
     private static final int FIELDS_MAX = 200_000;
 
-    /// So many bytes of packed numbers count as a field.
+    /// This many bytes of packed numbers count as one field.
     private static final int PACKED_BYTES = 256;
 
-    /// Deeper messages are refused by the parser.
+    /// The parser rejects deeper messages.
     private static final int DEPTH_MAX = 100;
 
     private final Type<Q> type;
@@ -88,17 +88,17 @@ public final class EncodedRequest<Q> {
         }
     }
 
-    /// Its bytes.
+    /// The encoded size in bytes.
     public int size() {
         return bytes.length;
     }
 
-    /// Can an event loop decode it?
+    /// Whether it is cheap enough to decode on an event loop.
     public boolean isCheap() {
         try {
             return hasAtMost(CHEAP_FIELDS_MAX);
         } catch (IOException malformed) {
-            return true; // Decoding ends at the same place.
+            return true; // Decoding will fail at the same position.
         }
     }
 

@@ -51,7 +51,7 @@ public final class GrpcService implements BindableService {
         Request<A> request(Q message) throws Exception;
     }
 
-    /// The same with something else of the call: its headers, or the stream for its responses.
+    /// A [Handler] with an extra argument: the call's headers, or its response stream.
     @FunctionalInterface
     public interface HandlerWith<Q, X, A> {
         Request<? extends A> request(Q message, X other) throws Exception;
@@ -62,7 +62,7 @@ public final class GrpcService implements BindableService {
         return unaryWithHeaders(method, (message, _) -> handler.request(message));
     }
 
-    /// The same for a handler that reads headers.
+    /// Adds a unary method whose handler reads the headers.
     public <Q, A> GrpcService unaryWithHeaders(
             MethodDescriptor<Q, A> method, HandlerWith<Q, Metadata, A> handler) {
         return add(
@@ -98,7 +98,7 @@ public final class GrpcService implements BindableService {
                         ServerCalls.asyncServerStreamingCall((message, observer) -> {
                             var call = open.get();
                             var stream = new ServerStream<A>(call, observer, errors);
-                            // The port can end a stream, too. Whatever feeds it must then stop.
+                            // The port can also close a stream, and its producer must then stop.
                             ((ServerCallStreamObserver<A>) observer)
                                     .setOnCloseHandler(call::cancel);
                             var _ =
@@ -151,7 +151,8 @@ public final class GrpcService implements BindableService {
         return add(method, (open, _) -> (grpc, _) -> listener.apply(open.get(), grpc));
     }
 
-    /// @param handlers creates the handler of a call, from a way to open it and from its headers
+    /// @param handlers creates the handler of a call, given a supplier that opens the call, and its
+    ///   headers
     private <Q, A> GrpcService add(
             MethodDescriptor<Q, A> method,
             BiFunction<Supplier<Call>, Metadata, ServerCallHandler<EncodedRequest<Q>, A>>

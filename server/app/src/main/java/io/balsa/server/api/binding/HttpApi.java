@@ -51,7 +51,7 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
         this(routes, pipeline, ErrorFormat.PLAIN);
     }
 
-    /// The same API, for routes with another format of errors.
+    /// The same API with a different error format.
     public HttpApi withErrors(ErrorFormat other) {
         return new HttpApi(routes, pipeline, other);
     }
@@ -65,8 +65,8 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
         return this;
     }
 
-    /// Adds a route that needs no more than its endpoint declares. The handler is the action of its
-    /// requests.
+    /// Adds a route that needs no checks beyond those its endpoint declares. The handler becomes
+    /// the request's action.
     public HttpApi onHandler(HttpMethod method, String pattern, HttpHandler handler) {
         return on(
                 method,
@@ -102,8 +102,8 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
         }
     }
 
-    /// Proxies and libraries must recognize a refusal of the caller, so it looks the same in all
-    /// families.
+    /// Proxies and libraries must recognize authentication and authorization failures, so these
+    /// have the same format in all route families.
     private HttpResponse response(Throwable failure) {
         if (!(FailureCauses.of(failure) instanceof RequestFailure known)) {
             throw new CompletionException(FailureCauses.of(failure));

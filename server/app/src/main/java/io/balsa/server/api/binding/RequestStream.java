@@ -17,16 +17,16 @@ import java.util.function.Function;
 
 /// Responds to each request of a stream, in order. The first failure ends the stream.
 ///
-/// It reads on while earlier requests are in progress. What it holds is bounded: it stops reading
-/// while too many wait, and all of them count as [RequestMemory].
+/// It keeps reading while earlier requests are in progress. Its memory is bounded: it stops reading
+/// when too many are pending, and all of them count as [RequestMemory].
 final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
-    /// What every stream may keep.
+    /// The bytes that every stream may hold without a reservation.
     private static final int FREE_BYTES = 2 << 10;
 
     private static final int RESERVED_STEP_BYTES = 16 << 10;
 
-    /// The approximate memory of a request in progress: this much, and some more for each byte of
-    /// its message.
+    /// The approximate memory of a request in progress: a fixed overhead, plus a multiple of its
+    /// encoded size.
     private static final int REQUEST_BYTES = 600;
 
     private static final int BYTES_PER_BYTE = Long.BYTES;
@@ -37,7 +37,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     private final int waitingMax;
     private final Function<Throwable, StatusException> errors;
 
-    // Protected by the lock of this object.
+    // Guarded by this.
     private final Queue<Waiting<A>> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long reservedBytes;
@@ -87,12 +87,12 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     private static RequestFailure noRoom() {
         return RequestFailure.refused(
                 FailureCategory.OVERLOADED,
-                "too many requests of streams wait for their answers, or for their clients to read"
-                        + " these: send fewer at a time, or ask another member");
+                "too many stream requests are pending or have unread responses:"
+                        + " send fewer at a time, or use another member");
     }
 
-    /// Makes room for another request until its answer is sent. A client may send many, and never
-    /// read their answers.
+    /// Reserves memory for a request until its response is sent. A client may send many requests
+    /// and never read the responses.
     private synchronized boolean reserve(long bytes) {
         waitingBytes += bytes;
         if (waitingBytes <= FREE_BYTES + reservedBytes) {
@@ -110,7 +110,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         }
     }
 
-    /// Sends all answers that are known, up to the first that is not.
+    /// Sends the completed responses, up to the first pending one.
     private synchronized void answerAll() {
         while (!isOver && client.isReady()) {
             var next = waiting.peek();

@@ -7,15 +7,15 @@ import io.grpc.stub.StreamObserver;
 
 import java.util.function.Function;
 
-/// Where the responses of a gRPC call go. Any thread may use it, but only one at a time may send.
-/// What is sent after the client has left is dropped.
+/// The response stream of a gRPC call. Any thread may use it, but only one at a time may send.
+/// Messages sent after the client has disconnected are dropped.
 public final class ServerStream<A> {
     private final Call call;
     private final ServerCallStreamObserver<A> client;
     private final Function<Throwable, StatusException> errors;
     private volatile Runnable onReady = () -> {};
 
-    /// Must be called where gRPC calls the service.
+    /// Must be called from gRPC's `startCall`.
     ServerStream(
             Call call, StreamObserver<A> observer, Function<Throwable, StatusException> errors) {
         this.call = call;
@@ -25,7 +25,7 @@ public final class ServerStream<A> {
         client.setOnReadyHandler(() -> onReady.run());
     }
 
-    /// Has the client read enough for another response to be sent?
+    /// Whether flow control allows another response.
     public boolean isReady() {
         return client.isReady();
     }
@@ -39,7 +39,7 @@ public final class ServerStream<A> {
         return call.isCancelled();
     }
 
-    /// Runs `listener` when the client leaves, or now if it has.
+    /// Runs `listener` when the client cancels, or immediately if it already has.
     public void onCancel(Runnable listener) {
         call.onCancel(listener);
     }
@@ -61,7 +61,7 @@ public final class ServerStream<A> {
         complete();
     }
 
-    /// The apply thread does not create errors.
+    /// Keeps the cost of building the error off the apply thread.
     void failLater(Throwable failure) {
         call.executor().execute(() -> fail(failure));
     }

@@ -9,19 +9,19 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Refuses plaintext HTTP requests for a host name that this member does not know.
+/// Rejects plaintext HTTP requests for a host name that this member does not know.
 ///
-/// Whoever owns a name can point it at this member after a browser has loaded a page of that name
-/// (DNS rebinding). The browser then takes the member for the page's own site, and lets the page
-/// use it. Only the header `Host` tells the difference. With TLS, the browser notices by itself,
-/// because the certificate is for another name.
+/// The owner of a domain can point it at this member after a browser has loaded a page from it (DNS
+/// rebinding). The browser then treats the member as same-origin and lets the page use it; only the
+/// `Host` header reveals the attack. With TLS, the browser detects it, because the certificate is
+/// for another name.
 ///
-/// Names that nobody can own on the internet need no configuration. That includes those of
-/// Kubernetes' Services.
+/// Names that cannot be registered on the internet need no configuration. This includes Kubernetes
+/// Service names.
 ///
-/// @param configured names in lower case, patterns such as `*.example.com`, or `*` for all
-/// @param members the host names of the members
-/// @param isExempt may a request have any host? For health checks of load balancers
+/// @param configured lower-case names, patterns such as `*.example.com`, or `*` for all
+/// @param members the members' host names
+/// @param isExempt selects requests that may have any host, such as load balancer health checks
 public record AllowedHosts(
         HttpHandler handler,
         Set<String> configured,

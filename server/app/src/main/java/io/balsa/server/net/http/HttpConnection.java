@@ -12,16 +12,17 @@ import java.util.function.LongPredicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/// The connection on which a request came.
+/// The connection on which a request arrived.
 ///
-/// @param eventLoop runs tasks one after the other, on the thread that calls the [HttpHandler]
-/// @param client the address of the client; null if unknown
+/// @param eventLoop runs tasks serially, on the thread that calls the [HttpHandler]
+/// @param client the client's address; null if unknown
 /// @param session null without TLS
-/// @param lost completes on the event loop if the connection ends before the whole answer was sent
-/// @param stayOpen says that the answer will take long, perhaps days, and that so many bytes of the
-///   request are still needed. If it returns false, there is no room for another such request
-/// @param reserve takes so many bytes from the client's memory for responses, and returns what
-///   releases them, which may run more than once. Empty if there is no room
+/// @param lost completes on the event loop if the connection closes before the whole response has
+///   been sent
+/// @param stayOpen declares that the response may take long, even days, and how many bytes of the
+///   request are retained. Returns false if the budget for open calls is exhausted
+/// @param reserve reserves bytes from the client's response budget, and returns an idempotent task
+///   that releases them; empty if the budget is exhausted
 public record HttpConnection(
         Executor eventLoop,
         @Nullable SocketAddress client,
@@ -30,7 +31,7 @@ public record HttpConnection(
         LongPredicate stayOpen,
         LongFunction<Optional<Runnable>> reserve) {
 
-    /// Has the client shown a certificate? TLS has verified it then.
+    /// Whether the client presented a certificate, which TLS has then verified.
     public boolean hasCertificate() {
         return hasCertificate(session);
     }

@@ -2,16 +2,16 @@ package io.balsa.server.net.http;
 
 import java.util.concurrent.CompletionStage;
 
-/// Answers HTTP requests.
+/// Handles HTTP requests.
 @FunctionalInterface
 public interface HttpHandler {
-    /// Starts to answer `request`. Called on an event loop, so it must not block. Any thread may
-    /// complete the stage. If it fails, or if this throws, the answer is 500, and the failure is
-    /// logged. So return a response for expected failures.
+    /// Starts handling `request`. Called on an event loop, so it must not block. Any thread may
+    /// complete the stage. If the stage fails or this method throws, the failure is logged and the
+    /// response is 500, so return a response for expected failures.
     CompletionStage<HttpResponse> handle(HttpRequest request);
 
-    /// The port refuses something that is not a valid request, with `refusal`. Returns the actual
-    /// answer, which may contain more. Called on an event loop, so it must not block.
+    /// Called when the port rejects an invalid request with `rejection`. Returns the response to
+    /// send, which may add to it. Called on an event loop, so it must not block.
     default HttpResponse refused(HttpResponse refusal) {
         return refusal;
     }

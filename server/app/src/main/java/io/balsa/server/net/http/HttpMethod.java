@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// The method of a request (RFC 9110 §9). There is no `HEAD`: handlers see it as [#GET], and the
-/// port omits the body of the answer.
+/// port omits the response body.
 public enum HttpMethod {
     GET,
     POST,

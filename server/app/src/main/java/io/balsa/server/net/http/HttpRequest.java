@@ -8,10 +8,10 @@ import java.util.Optional;
 /// A complete HTTP request with its body.
 ///
 /// @param headers the headers by lower-case name; repeated ones are joined with a comma
-/// @param variables the values for the braces in its route, such as `key` in `/kv/{key}`; empty
-///   until [HttpRoutes] has found the route
+/// @param variables the path variables, such as `key` in `/kv/{key}`; empty until [HttpRoutes] has
+///   matched the route
 /// @param body read-only by convention: call `duplicate()` before you move its position
-/// @param connection the connection on which it came
+/// @param connection the connection on which it arrived
 public record HttpRequest(
         HttpMethod method,
         HttpTarget target,
@@ -20,7 +20,7 @@ public record HttpRequest(
         ByteBuffer body,
         HttpConnection connection) {
 
-    /// The value of a header. The name may be in upper or lower case.
+    /// The value of a header. The name is case-insensitive.
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
@@ -30,9 +30,9 @@ public record HttpRequest(
         return Optional.ofNullable(target.parameters().get(name));
     }
 
-    /// The value for the braces with this name in the route.
+    /// The value of a path variable.
     ///
-    /// @throws IllegalArgumentException if the route has no such braces
+    /// @throws IllegalArgumentException if the route has no such variable
     public String variable(String name) {
         var value = variables.get(name);
         if (value == null) {

@@ -8,20 +8,20 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The answer to an [HttpRequest]. The port adds the length and headers of the connection.
+/// The response to an [HttpRequest]. The port adds the content length and connection headers.
 ///
 /// @param headers the headers by lower-case name
 /// @param body read-only by convention: call `duplicate()` before you move its position
-/// @param rest writes the body instead, in parts; null if `body` is complete
+/// @param rest streams the body instead; null if `body` is complete
 public record HttpResponse(
         int status, Map<String, String> headers, ByteBuffer body, @Nullable StreamedBody rest) {
 
-    /// An answer with a complete body.
+    /// A response with a complete body.
     public HttpResponse(int status, Map<String, String> headers, ByteBuffer body) {
         this(status, headers, body, null);
     }
 
-    /// An answer whose body is written in parts.
+    /// A response with a streamed body.
     public static HttpResponse streamed(int status, String contentType, StreamedBody body) {
         return new HttpResponse(
                 status, Map.of("content-type", contentType), ByteBuffer.allocate(0), body);

@@ -13,18 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/// Finds the handler of a request by method and path. An unknown path is answered with 404 and a
-/// list of all routes; a wrong method with 405 and the allowed methods; `OPTIONS` with the allowed
-/// methods.
+/// Routes requests by method and path. An unknown path gets 404 with a list of all routes; a wrong
+/// method gets 405 with the allowed methods; `OPTIONS` gets the allowed methods.
 ///
-/// In a pattern such as `/kv/{key}`, braces match one whole segment, in which a slash is written as
-/// `%2F`. With a plus sign, as in `/v3/{+path}`, they match the rest of the path. The first
-/// matching route is used. Add all routes before the first request.
+/// In a pattern such as `/kv/{key}`, a variable matches one whole segment, in which a slash is
+/// written as `%2F`. With a plus sign, as in `/v3/{+path}`, it matches the rest of the path. The
+/// first matching route wins. Add all routes before the first request.
 public final class HttpRoutes implements HttpHandler {
     /// The pattern that is reported for unknown paths.
     public static final String NOWHERE = "unknown";
 
-    /// How braces begin that match the rest of the path.
+    /// The prefix of a variable that matches the rest of the path.
     private static final String REST = "{+";
 
     private record Route(
@@ -43,29 +42,29 @@ public final class HttpRoutes implements HttpHandler {
         this((_, _, _, _) -> {});
     }
 
-    /// @param listener is told of every answer
+    /// @param listener is notified of every response
     public HttpRoutes(Listener listener) {
         this.listener = listener;
     }
 
-    /// Is told every answer.
+    /// Is notified of every response.
     @FunctionalInterface
     public interface Listener {
         /// Must be fast.
         ///
-        /// @param pattern the pattern of the route; [#NOWHERE] if none matches
+        /// @param pattern the route's pattern; [#UNKNOWN_ROUTE] if none matches
         /// @param status 500 if the handler failed
-        /// @param nanos the time from the complete request to its answer
+        /// @param nanos the time from the complete request to its response
         void onAnswered(HttpMethod method, String pattern, int status, long nanos);
 
-        /// The port has refused something that is not a valid request. Must be fast.
+        /// The port has rejected an invalid request. Must be fast.
         default void onRefused(int status) {}
     }
 
     /// Adds a route.
     public HttpRoutes on(HttpMethod method, String pattern, HttpHandler handler) {
         if (!pattern.startsWith("/")) {
-            throw new IllegalArgumentException("a route starts with a slash: " + pattern);
+            throw new IllegalArgumentException("a route must start with a slash: " + pattern);
         }
         var segments = pattern.equals("/") ? new String[0] : pattern.substring(1).split("/", -1);
         routes.add(new Route(method, pattern, List.of(segments), handler));
@@ -119,7 +118,8 @@ public final class HttpRoutes implements HttpHandler {
         }
         if (allowed.isEmpty()) {
             var known = String.join(", ", all());
-            return HttpResponse.error(404, "nothing at %s; there is %s".formatted(path, known));
+            return HttpResponse.error(
+                    404, "no route for %s; available routes: %s".formatted(path, known));
         }
         if (allowed.contains("GET")) {
             allowed.add("HEAD");
@@ -128,11 +128,11 @@ public final class HttpRoutes implements HttpHandler {
         if (request.method() == HttpMethod.OPTIONS) {
             return new HttpResponse(204, Map.of("allow", allow), ByteBuffer.allocate(0));
         }
-        var message = "%s does not take %s, but %s".formatted(path, request.method(), allow);
+        var message = "%s does not allow %s, only %s".formatted(path, request.method(), allow);
         return HttpResponse.error(405, message).with("allow", allow);
     }
 
-    /// The values for the braces; nothing if the segments do not match the pattern.
+    /// The path variables; empty if the segments do not match the pattern.
     private static Optional<Map<String, String>> match(
             List<String> pattern, List<String> segments) {
         var isOpen = pattern.size() > 0 && pattern.getLast().startsWith(REST);

@@ -54,7 +54,7 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
         return path.startsWith("/") ? path : "/" + path;
     }
 
-    /// Is it `*`, the server itself?
+    /// Whether the target is `*`, the server itself.
     public boolean isAsterisk() {
         return path.equals(ASTERISK);
     }
@@ -63,7 +63,7 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
         var segments = new ArrayList<String>();
         if (path.length() > 1) {
             for (var segment : path.substring(1).split("/", -1)) {
-                // In a path, a plus sign is a plus sign. Only in a query it is a blank.
+                // A plus sign is literal in a path. It means a space only in a query.
                 segments.add(decode(segment.replace("+", "%2B")));
             }
         }
@@ -79,21 +79,21 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
                 var value = equals < 0 ? "" : decode(pair.substring(equals + 1));
                 if (parameters.put(decode(name), value) != null) {
                     throw new IllegalArgumentException(
-                            "the query has the parameter %s twice".formatted(name));
+                            "duplicate query parameter %s".formatted(name));
                 }
             }
         }
         return parameters;
     }
 
-    /// Invalid UTF-8 is refused. Otherwise it would become a key that the client did not mean.
+    /// Rejects invalid UTF-8, which would otherwise become a key that the client did not intend.
     private static String decode(String encoded) {
         try {
             // In Latin-1, each byte is one character, so this returns the original bytes.
             var bytes = URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1);
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (IllegalArgumentException | CharacterCodingException broken) {
-            throw new IllegalArgumentException("broken percent-encoding in " + encoded, broken);
+            throw new IllegalArgumentException("invalid percent-encoding in " + encoded, broken);
         }
     }
 }

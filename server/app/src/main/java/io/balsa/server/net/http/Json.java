@@ -18,10 +18,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.function.Consumer;
 
-/// Reads and writes JSON. Reading is strict: repeated names, and anything after the end, are
-/// errors.
+/// Reads and writes JSON. Reading is strict: duplicate names and trailing content are errors.
 public final class Json {
-    /// The most fields, values and brackets in a request. Requests need few, and parsing many would
+    /// The maximum number of tokens in a request. Valid requests need few, and parsing many would
     /// delay others.
     private static final int TOKENS_MAX = 2_000;
 
@@ -42,7 +41,7 @@ public final class Json {
 
     private Json() {}
 
-    /// An answer with an object, whose fields `fill` adds.
+    /// A response with a JSON object, whose fields `fill` adds.
     public static HttpResponse response(int status, Consumer<ObjectNode> fill) {
         var object = JSON.createObjectNode();
         fill.accept(object);
@@ -53,10 +52,10 @@ public final class Json {
         }
     }
 
-    /// The UTF-8 form of a text.
+    /// Encodes a string as UTF-8.
     ///
-    /// @param name the name of the text, for the message
-    /// @throws BadRequest when it contains half of a surrogate pair, which UTF-8 cannot express
+    /// @param name the field name, for the error message
+    /// @throws BadRequest if it contains an unpaired surrogate, which UTF-8 cannot encode
     public static Bytes bytes(JsonNode text, String name) throws BadRequest {
         try {
             return Bytes.of(text.textValue());
@@ -96,7 +95,7 @@ public final class Json {
         }
     }
 
-    /// An error of the parser, for its client.
+    /// Converts a parser error for the client.
     public static BadRequest malformed(JsonProcessingException broken) {
         var place = broken.getLocation();
         return new BadRequest(
@@ -107,14 +106,14 @@ public final class Json {
                                 reason(broken)));
     }
 
-    /// The text of a body. The parser would accept some invalid UTF-8.
+    /// Decodes a body strictly. The parser would accept some invalid UTF-8.
     public static String text(ByteBuffer body) throws BadRequest {
         var rest = body.duplicate();
         try {
             return UTF_8.newDecoder().decode(rest).toString();
         } catch (CharacterCodingException _) {
             var place = rest.position() - body.position() + 1;
-            throw new BadRequest("malformed JSON: byte %d is no UTF-8".formatted(place));
+            throw new BadRequest("malformed JSON: invalid UTF-8 at byte %d".formatted(place));
         }
     }
 

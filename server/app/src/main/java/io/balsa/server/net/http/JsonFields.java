@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The fields of a JSON object, which are requested by name and type. Fields that nobody requests
-/// are an error.
+/// The fields of a JSON object, read by name and type. Fields that are never read are an error.
 public final class JsonFields {
     private final ObjectNode object;
     private final TreeSet<String> known = new TreeSet<>();
@@ -38,7 +37,7 @@ public final class JsonFields {
         return required(
                         name,
                         node -> node.isIntegralNumber() && node.canConvertToLong(),
-                        "a whole number")
+                        "an integer")
                 .longValue();
     }
 
@@ -54,7 +53,7 @@ public final class JsonFields {
 
     /// A field of any type.
     public JsonNode node(String name) throws BadRequest {
-        return required(name, _ -> true, "is needed");
+        return required(name, _ -> true, "any JSON value");
     }
 
     /// Checks that there are no other fields.
@@ -62,7 +61,8 @@ public final class JsonFields {
         for (var field : object.properties()) {
             if (!known.contains(field.getKey())) {
                 throw new BadRequest(
-                        "unknown field \"%s\"; known are %s".formatted(field.getKey(), known));
+                        "unknown field \"%s\"; expected one of %s"
+                                .formatted(field.getKey(), known));
             }
         }
     }
@@ -72,7 +72,8 @@ public final class JsonFields {
         known.add(name);
         @Nullable JsonNode node = object.get(name);
         if (node == null || node.isNull()) {
-            throw new BadRequest("the field \"%s\" is missing: %s".formatted(name, wanted));
+            throw new BadRequest(
+                    "the field \"%s\" is missing: expected %s".formatted(name, wanted));
         }
         if (!type.test(node)) {
             throw new BadRequest("the field \"%s\" must be %s".formatted(name, wanted));

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// The addresses of this member.
 ///
-/// @param peerAddress its address for other members
-/// @param clientAddress returns its address for clients; called when it listens
+/// @param peerAddress its peer address
+/// @param clientAddress supplies its client address, once the port is listening
 public record LocalMember(
         MemberId id, String cluster, Address peerAddress, Supplier<Address> clientAddress) {}

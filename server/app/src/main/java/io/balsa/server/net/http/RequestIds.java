@@ -4,8 +4,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
-/// Adds the header `x-request-id` to every answer: the value that the client sent, or a new one if
-/// that is missing, too long or unsafe for a log.
+/// Adds the `x-request-id` header to every response: the client's value, or a new one if that is
+/// missing, too long or unsafe to log.
 public record RequestIds(HttpHandler handler) implements HttpHandler {
     /// The name of the header.
     public static final String HEADER = "x-request-id";

@@ -8,7 +8,7 @@ import io.balsa.raft.node.RaftState;
 public final class RoleNames {
     private RoleNames() {}
 
-    /// A member without a vote is a learner, even if it belongs to no group yet.
+    /// Any non-voter is reported as a learner, even if it is not in a cluster yet.
     public static String name(RaftState state) {
         if (state.membershipStatus() == MembershipStatus.REMOVED) {
             return "Removed";

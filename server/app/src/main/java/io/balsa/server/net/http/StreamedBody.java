@@ -2,25 +2,25 @@ package io.balsa.server.net.http;
 
 import java.nio.ByteBuffer;
 
-/// A body that is written in parts, for as long as its client reads them. The port calls it on the
-/// connection's event loop, so it must not block.
+/// A response body that is streamed for as long as its client keeps reading. The port calls it on
+/// the connection's event loop, so it must not block.
 public interface StreamedBody {
-    /// The client gets the status and the headers. The parts may follow.
+    /// Called once the status and headers have been written. Chunks may follow.
     void begin(Output output);
 
     /// [Output#isWritable] has become true again.
     void onWritable();
 
-    /// Writes the parts. Any thread may call it. After the end, and when the client has left, calls
-    /// have no effect.
+    /// Writes the chunks. Thread-safe. Calls have no effect after the end, or once the client has
+    /// disconnected.
     interface Output {
-        /// Does the client read as fast as this is written? Writers wait otherwise, because what it
-        /// has not read takes up memory.
+        /// Whether the client is keeping up. Otherwise writers should wait, because unread data
+        /// holds memory.
         boolean isWritable();
 
-        /// Sends a part at once, as one chunk.
+        /// Sends one chunk immediately.
         ///
-        /// @return false if there is no memory for it. It was not sent then
+        /// @return false if the memory budget is exhausted, in which case nothing was sent
         boolean write(ByteBuffer part);
 
         /// The body is complete.

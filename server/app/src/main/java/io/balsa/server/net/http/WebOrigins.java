@@ -8,21 +8,20 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Decides which web pages may use the HTTP routes (CORS). Browsers send the site of a page in the
-/// header `Origin`; other programs do not.
+/// Decides which web pages may use the HTTP routes (CORS). Browsers send a page's origin in the
+/// `Origin` header; other clients do not.
 ///
-/// Pages of other sites are refused, unless they are allowed. Without that, any page that somebody
-/// visits could write to a member that his machine can reach: browsers keep only the answer from
+/// Cross-origin requests are rejected unless the origin is allowed. Otherwise any page could write
+/// to a member that its visitor's machine can reach, because browsers hide only the response from
 /// it.
 ///
-/// Pages of the other members are allowed: they are consoles of the same cluster, which go on with
-/// this member when theirs has stopped.
+/// The other members' origins are allowed: their consoles fail over to this member.
 ///
 /// @param allowed origins such as `https://example.com`, or `*` for all
-/// @param members the origins of the members' own pages
+/// @param members the members' own origins
 public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<String>> members)
         implements HttpHandler {
-    /// Allows every site.
+    /// Allows every origin.
     private static final String ALL = "*";
 
     @Override
@@ -37,7 +36,7 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
             return completedStage(
                     HttpResponse.error(
                             403,
-                            "web pages of %s may not use this member: add it to http.cors_origins"
+                            "the origin %s is not allowed: add it to http.cors_origins"
                                     .formatted(origin)));
         }
         if (request.method() == HttpMethod.OPTIONS) {
@@ -56,7 +55,7 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
         return response.with("access-control-allow-origin", origin).with("vary", "origin");
     }
 
-    /// Was the page served by this member? [AllowedHosts] has checked the host.
+    /// Whether this member served the page. [AllowedHosts] has checked the host.
     private static boolean isOwn(String origin, HttpRequest request) {
         return request.header("host").filter(host -> origin.endsWith("://" + host)).isPresent();
     }

@@ -1,5 +1,4 @@
-/// The basis of all HTTP routes: requests, responses, JSON, and routing by method and path. Each
-/// family of routes has a package below this one.
+/// The basis of all HTTP routes: requests, responses, JSON, and routing by method and path.
 ///
 /// Start with [HttpHandler] and [HttpRoutes]. Routes are added through
 /// `io.balsa.server.api.binding.HttpApi`, which passes their requests to the pipeline.

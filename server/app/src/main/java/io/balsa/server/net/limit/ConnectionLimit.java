@@ -10,15 +10,15 @@ import java.util.NavigableSet;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 
-/// Limits the number of connections, so that no client can keep others out. Thread-safe.
+/// Limits the number of connections, so that no client can lock others out. Thread-safe.
 ///
 /// A connection that has sent a trusted request is *protected*: it is never displaced. At most
 /// seven eighths of the limit are protected. Beyond that, an owner can only take over the
-/// protection of the newest connection of the owner that has most.
+/// protection of the newest connection of the owner with the most connections.
 ///
-/// At the limit, a new connection displaces the oldest unprotected one of the address or owner that
-/// has most of those. Because an eighth is always unprotected, a newcomer has time for its first
-/// request even while others connect from the same address as fast as they can.
+/// At the limit, a new connection displaces the oldest unprotected one of the address or owner with
+/// the most unprotected connections. Because an eighth is always unprotected, a new client has time
+/// for its first request even during a connection flood from the same address.
 public final class ConnectionLimit {
     private final int connectionsMax;
 
@@ -26,7 +26,7 @@ public final class ConnectionLimit {
     private final Groups protectedSlots = new Groups();
     private final Groups unprotectedSlots = new Groups();
 
-    /// The place of one connection.
+    /// The slot of one connection.
     public static final class Slot {
         private final Runnable close;
         private volatile boolean isProtected;
@@ -39,7 +39,7 @@ public final class ConnectionLimit {
         }
     }
 
-    /// Keeps an owner apart from an equal address.
+    /// Distinguishes an owner from an address that equals it.
     private record Trusted(Object owner) {}
 
     public ConnectionLimit(int connectionsMax) {
@@ -116,7 +116,7 @@ public final class ConnectionLimit {
     private static final class Groups {
         private final Map<Object, Group> byKey = new HashMap<>();
 
-        /// The largest first, and of equal ones the oldest.
+        /// Largest first; ties are broken by age.
         private final NavigableSet<Group> bySize =
                 new TreeSet<>(
                         Comparator.<Group>comparingInt(group -> -group.slots.size())

@@ -2,8 +2,8 @@ package io.balsa.server.net.limit;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The budget of one connection. The last quarter is for small messages, and the last eighth for
-/// those that arrive at once.
+/// The budget of one connection. The last quarter is reserved for small messages, and the last
+/// eighth for those that arrive in one read.
 public final class FixedBudget implements MemoryBudget {
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();

@@ -12,14 +12,14 @@ import java.util.Deque;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/// Limits what gRPC keeps of the bytes that a connection receives. Over the limit, the connection
-/// is closed.
+/// Limits the received bytes that gRPC retains for a connection. Over the limit, the connection is
+/// closed.
 ///
-/// An incomplete message, or one that its service has not asked for yet, keeps the whole buffer of
-/// each of its frames. So one byte can keep 64 KiB, and the budget for requests counts only the
-/// byte. A stream also stays in memory after its call has ended, until the client ends its side.
+/// An incomplete message, or one that its service has not requested yet, pins the whole buffer of
+/// each of its frames. One byte can thus pin 64 KiB, while the request budget counts only that
+/// byte. A stream also stays in memory after its call has ended, until the client closes its side.
 ///
-/// Belongs to the event loop of the connection.
+/// Confined to the connection's event loop.
 public final class InputMemory implements ByteToMessageDecoder.Cumulator {
     /// The approximate memory of gRPC's objects for a frame that waits.
     private static final int FRAME_BYTES = 250;
@@ -27,7 +27,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
     /// The approximate memory of a stream whose call has ended.
     private static final int STREAM_BYTES = 2 << 10;
 
-    /// So many buffers can be looked at after every read.
+    /// Up to this many buffers are scanned after every read.
     private static final int FEW = 16;
 
     private static final int LOOK_SECONDS = 1;
@@ -40,15 +40,15 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
     private Reservation memory;
     private long bufferBytes;
 
-    /// Counted only by the timer, because an honest client ends such streams a moment later.
+    /// Counted only by the timer, because a well-behaved client closes such streams promptly.
     private int lingeringStreams;
 
-    /// Buffers of which gRPC still had parts at the last look. References of our own make it
-    /// certain that nobody else uses them again meanwhile.
+    /// Buffers that gRPC still referenced at the last scan. Holding our own reference ensures that
+    /// they are not recycled in the meantime.
     private final Deque<ByteBuf> kept = new ArrayDeque<>();
 
-    /// So many are looked at after a read. It grows with their number, or a client could make us
-    /// look at thousands after each byte.
+    /// The buffer count that triggers the next scan. It grows with the count; otherwise a client
+    /// could force a scan of thousands of buffers for every byte.
     private int lookAt;
 
     private boolean isLookPlanned;
@@ -70,7 +70,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
         channel.closeFuture().addListener(_ -> end());
     }
 
-    /// Joins what has arrived with the rest of an incomplete frame, as usual.
+    /// Merges new bytes with the rest of an incomplete frame, like the default cumulator.
     @Override
     @SuppressWarnings("ReferenceEquality") // Buffers are equal if their bytes are.
     public ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf rest, ByteBuf arrived) {
@@ -81,7 +81,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
         return joined;
     }
 
-    /// What has arrived was read.
+    /// Called at the end of a read.
     public void onReadComplete() {
         if (kept.size() <= FEW || kept.size() >= lookAt) {
             look();
@@ -105,7 +105,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
         bufferBytes = bytes;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Another object stands for another owner.
+    @SuppressWarnings("ReferenceEquality") // A different budget object means a different owner.
     private void reserve() {
         if (!channel.isOpen()) {
             return;

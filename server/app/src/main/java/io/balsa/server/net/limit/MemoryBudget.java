@@ -2,9 +2,10 @@ package io.balsa.server.net.limit;
 
 /// The memory that an owner or a connection may use for one purpose. Thread-safe.
 ///
-/// Several clients may be behind one owner, as all on a host are without authentication. So the end
-/// of a budget is for small messages, or clients with large ones would exclude the others. Its very
-/// end is for messages that arrive at once, or small requests that never end would do the same.
+/// Several clients may share one owner: without authentication, all clients on a host do. The last
+/// part of a budget is therefore reserved for small messages, so that clients with large ones
+/// cannot starve the others. The very last part is reserved for messages that arrive in one read,
+/// so that small requests that never complete cannot do so either.
 public interface MemoryBudget {
     /// The largest small message.
     int SMALL_BYTES_MAX = 64 << 10;
@@ -12,12 +13,12 @@ public interface MemoryBudget {
     /// The result of [#take], from best to worst.
     enum Grant {
         GRANTED,
-        /// Granted from the part for messages that arrive at once.
+        /// Granted from the part reserved for messages that arrive in one read.
         NEARLY_FULL,
         REFUSED
     }
 
-    /// Takes memory, unless it is refused.
+    /// Takes memory, if available.
     Grant take(long bytes, boolean isSmall);
 
     /// Returns memory that was taken.

@@ -22,18 +22,19 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// Slows down a connection that wastes the time of its event loop, which serves others too.
+/// Slows down a connection that wastes the time of its event loop, which it shares with others.
 ///
-/// The port reports a *penalty* for each piece of work that is cheap for the client and that no
-/// memory budget limits, such as a call that is refused at once. A few penalties are free. For each
-/// further one, the connection is not read for a moment. That moment is multiplied by the number of
-/// the owner's paused connections, so more connections do not buy more time.
+/// The port reports a *penalty* for each unit of work that is cheap for the client and not limited
+/// by a memory budget, such as a call that is rejected immediately. A few penalties are free. Each
+/// further one pauses reading briefly. The pause is multiplied by the number of the owner's paused
+/// connections, so opening more connections gains nothing.
 ///
-/// One read of 64 KiB can hold thousands of calls, and everybody waits while they are processed. So
-/// reads are small until the owner is trusted, and while it has paused connections. Otherwise their
-/// size follows what the bytes of this connection cost, so that a turn takes about a millisecond.
+/// One 64 KiB read can hold thousands of calls, and all other connections wait while they are
+/// processed. Reads are therefore small until the owner is trusted, and while it has paused
+/// connections. Otherwise their size adapts to the processing cost of this connection's bytes, so
+/// that a turn takes about a millisecond.
 ///
-/// The first handler of its pipeline. Belongs to the event loop of the connection.
+/// Must be the first handler of its pipeline. Confined to the connection's event loop.
 public final class ReadThrottle extends ChannelDuplexHandler {
     private static final int READS_PER_TURN = 2;
     private static final int SMALL_READ_BYTES = 2 << 10;
@@ -44,7 +45,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     private static final int FREE_PENALTIES_MAX = 32;
     private static final long FREE_PENALTY_INTERVAL_NANOS = MILLISECONDS.toNanos(500);
 
-    /// About twenty times what it costs to refuse a call and to send the error.
+    /// About twenty times the cost of rejecting a call and sending the error.
     private static final long PENALTY_NANOS = MICROSECONDS.toNanos(1_000);
 
     private static final long PAUSE_NANOS_MAX = SECONDS.toNanos(10);
@@ -52,7 +53,8 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     /// How long reads stay small after a pause.
     private static final long PROBATION_NANOS = SECONDS.toNanos(1);
 
-    /// Netty reads all that a client has sent before it hung up, even during a pause.
+    /// Netty reads everything that a client sent before it closed the connection, even during a
+    /// pause.
     private static final int READS_WHILE_PAUSED_MAX = 4;
 
     /// The number of paused connections of each owner of a port. Thread-safe.
@@ -76,7 +78,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     private int requestsSinceRead;
     private @Nullable Runnable onResume;
 
-    /// @param owner until the first request tells more
+    /// @param owner the owner until the first request is classified
     public ReadThrottle(Pauses pauses, Object owner) {
         this.pauses = pauses.byOwner;
         this.owner = owner;
@@ -103,9 +105,9 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         context().channel().config().setAutoRead(wantsToRead && !isPaused);
     }
 
-    /// An HTTP/1.1 request begins.
+    /// Counts the start of an HTTP/1.1 request.
     ///
-    /// @return was it pipelined, that is, read together with the one before?
+    /// @return whether it was pipelined, that is, read together with the previous one
     public boolean countRequest() {
         return ++requestsSinceRead > 1;
     }
@@ -134,7 +136,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         }
     }
 
-    /// Closes the connection at once, without the goodbye of any protocol. Any thread may call it.
+    /// Closes the connection immediately, without any protocol-level shutdown. Thread-safe.
     public void disconnect() {
         var _ = context().close();
     }

@@ -13,9 +13,9 @@ public final class Reservation {
         this.budget = budget;
     }
 
-    /// Reserves more bytes. Without room for them, nothing changes.
+    /// Reserves more bytes, or changes nothing if the budget is exhausted.
     ///
-    /// @return whether there is room; after [#end] always true, without a reservation
+    /// @return whether it succeeded; always true after [#end], without reserving anything
     public synchronized boolean add(long more) {
         if (isOver) {
             return true;
@@ -29,7 +29,7 @@ public final class Reservation {
         return true;
     }
 
-    /// The same for bytes that may stay for long.
+    /// Like [#add], for bytes that may be held for long.
     public synchronized boolean addWaiting(long more) {
         if (!add(more)) {
             return false;
@@ -42,7 +42,7 @@ public final class Reservation {
         return false;
     }
 
-    /// Reserves so many bytes in all. Without room for them, nothing changes.
+    /// Sets the total reservation, or changes nothing if the budget is exhausted.
     public synchronized boolean resize(long wanted) {
         if (wanted > bytes) {
             return add(wanted - bytes);
@@ -55,7 +55,7 @@ public final class Reservation {
         return bytes;
     }
 
-    /// Does it use memory that is reserved for messages that arrive at once?
+    /// Whether it uses memory reserved for messages that arrive in one read.
     public synchronized boolean mustArriveAtOnce() {
         return mustArriveAtOnce;
     }
@@ -74,7 +74,7 @@ public final class Reservation {
         mustArriveAtOnce = false;
     }
 
-    /// Releases everything for good. Later reservations have no effect.
+    /// Releases everything permanently. Later reservations have no effect.
     public synchronized void end() {
         release();
         isOver = true;

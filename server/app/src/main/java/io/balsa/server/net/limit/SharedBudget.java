@@ -8,15 +8,15 @@ import java.util.Map;
 /// The memory that all owners share for one purpose. Thread-safe.
 ///
 /// An owner may hold a fraction of what the others leave, and the less they leave, the smaller the
-/// fraction: `left / (left + budget / 6)`. An owner that is alone gets six sevenths. Greedy owners
-/// that come after it get 6.6 %, 2.4 % and 1.3 %, and the tenth still gets 0.15 %. With a constant
-/// fraction, the rest would shrink exponentially, and a handful of owners would leave nothing.
+/// fraction: `left / (left + budget / 6)`. A sole owner gets six sevenths. Greedy owners that come
+/// after it get 6.6%, 2.4% and 1.3%, and the tenth still gets 0.15%. With a constant fraction, the
+/// rest would shrink exponentially, and a handful of owners would leave nothing.
 ///
-/// Untrusted owners are free to create. So all of them together count as one owner, which gets at
-/// most a quarter, and they share that by the same rule.
+/// Untrusted owners cost an attacker nothing to create. Together they therefore count as one owner,
+/// which gets at most a quarter, and they share that by the same rule.
 ///
-/// The last eighth of an owner's share is for small messages, and the last sixteenth for those that
-/// arrive at once ([MemoryBudget]).
+/// The last eighth of an owner's share is reserved for small messages, and the last sixteenth for
+/// those that arrive in one read ([MemoryBudget]).
 public final class SharedBudget {
     private static final int HEADROOM_DIVISOR = 6;
     private static final int UNTRUSTED_DIVISOR = 4;

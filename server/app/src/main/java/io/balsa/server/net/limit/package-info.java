@@ -1,7 +1,7 @@
 /// How the clients of a port share memory ([SharedBudget]), connections ([ConnectionLimit]) and the
-/// event loops ([ReadThrottle]), so that none can take what another needs.
+/// event loops ([ReadThrottle]), so that none can starve another.
 ///
-/// An *owner* is any object that stands for a principal. Nothing is kept for an owner that holds
+/// An *owner* is any object that identifies a principal. No state is kept for an owner that holds
 /// nothing.
 @NullMarked
 package io.balsa.server.net.limit;
