@@ -32,7 +32,7 @@ class AdminTest {
     /// The client asks the last member first, which leads here only after a transfer.
     @Test
     void growsAndShrinksAGroupThroughTheMemberThatDoesNotLead() throws Exception {
-        var servers = group.threeOfNoGroup();
+        var servers = group.threeUnbootstrapped();
         var first = LiveGroup.endpointOf(servers.getFirst());
         var admin = group.client(servers.reversed()).admin();
         assertThat(admin.status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);

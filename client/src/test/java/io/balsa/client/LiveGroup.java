@@ -1,15 +1,15 @@
 package io.balsa.client;
 
 import io.balsa.server.Server;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import java.util.List;
 
 /// Real members with clients. All end with the test.
-final class LiveGroup extends TestGroup {
+final class LiveGroup extends TestCluster {
     /// A client with long timeouts that asks these members in this order.
     BalsaClient client(List<Server> servers) {
-        var endpoints = servers.stream().map(TestGroup::endpoint).toArray(String[]::new);
+        var endpoints = servers.stream().map(TestCluster::endpoint).toArray(String[]::new);
         return client(ClientOptions.of(endpoints).withTimeout(PATIENCE));
     }
 

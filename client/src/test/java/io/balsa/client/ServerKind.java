@@ -3,7 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 /// The servers that the client works with.
 public enum ServerKind {
@@ -11,14 +11,14 @@ public enum ServerKind {
     ETCD;
 
     /// Starts a group of one member that ends with the test, and returns its endpoint.
-    public String start(TestGroup group) throws Exception {
+    public String start(TestCluster group) throws Exception {
         if (this == BALSA) {
-            return TestGroup.endpoint(group.alone());
+            return TestCluster.endpoint(group.alone());
         }
         assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
         var endpoint = group.keep(new EtcdProcess()).endpoint();
         try (var client =
-                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestGroup.PATIENCE))) {
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.PATIENCE))) {
             assertThat(client.keys().get("ready")).isEmpty();
         }
         return endpoint;

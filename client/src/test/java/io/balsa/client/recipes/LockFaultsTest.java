@@ -13,7 +13,7 @@ import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.server.Server;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,11 +38,11 @@ class LockFaultsTest {
     private static final Duration SHORT = Duration.ofSeconds(4);
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private BalsaClient client(String... endpoints) {
         return group.keep(
-                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestGroup.PATIENCE)));
+                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.PATIENCE)));
     }
 
     private FaultProxy proxy(Server server) {
@@ -60,7 +60,7 @@ class LockFaultsTest {
         var server = group.alone();
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
-        var other = client(TestGroup.endpoint(server));
+        var other = client(TestCluster.endpoint(server));
         var old = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
         var next = other.recipes().withTtl(LONG).lock("a").acquireAsync();
         var stateThen = next.thenApply(held -> old.state());
@@ -87,7 +87,7 @@ class LockFaultsTest {
                                 ClientOptions.of("127.0.0.1:" + proxy.port())
                                         .withTimeout(Duration.ofSeconds(5))));
         var held = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
-        var next = client(TestGroup.endpoint(server)).recipes().lock("a").acquireAsync();
+        var next = client(TestCluster.endpoint(server)).recipes().lock("a").acquireAsync();
 
         proxy.cut();
         held.close();
@@ -97,7 +97,7 @@ class LockFaultsTest {
 
     @Test
     void whoIsInterruptedWhileHeWaitsLeavesNothingBehind() throws Exception {
-        var client = client(TestGroup.endpoint(group.alone()));
+        var client = client(TestCluster.endpoint(group.alone()));
         var lock = client.recipes().withTtl(LONG).lock("a");
         var first = get(lock.acquireAsync());
         var failure = new AtomicReference<CallFailure>();
@@ -105,13 +105,13 @@ class LockFaultsTest {
                 new Thread(
                         () -> failure.set(catchThrowableOfType(CallFailure.class, lock::acquire)));
         waiting.start();
-        TestGroup.await(() -> queue(client) == 2);
+        TestCluster.await(() -> queue(client) == 2);
 
         waiting.interrupt();
         waiting.join();
 
         assertThat(failure.get().reason()).isEqualTo(FailureReason.CLOSED);
-        TestGroup.await(() -> queue(client) == 1);
+        TestCluster.await(() -> queue(client) == 1);
         first.close();
         assertThat(lock.tryAcquire(Duration.ZERO)).isPresent();
     }
@@ -122,7 +122,7 @@ class LockFaultsTest {
 
     @Test
     void aHolderWhoseLeaseWasEndedByOthersDoesNotReleaseTheNextOne() throws Exception {
-        var client = client(TestGroup.endpoint(group.alone()));
+        var client = client(TestCluster.endpoint(group.alone()));
         var lock = client.recipes().withTtl(SHORT).lock("a");
         var first = get(lock.acquireAsync());
         var second = lock.acquireAsync();
@@ -131,7 +131,7 @@ class LockFaultsTest {
         client.leases().revoke(lease);
 
         assertThat(get(second).state()).isEqualTo(LeaseState.HELD);
-        TestGroup.await(() -> first.state() == LeaseState.LOST);
+        TestCluster.await(() -> first.state() == LeaseState.LOST);
         first.close();
         assertThat(client.keys().get(get(second).key())).isPresent();
     }
@@ -139,14 +139,14 @@ class LockFaultsTest {
     @Test
     void theQueueSurvivesTheMembersOneAfterTheOther() throws Exception {
         var servers = group.three();
-        var endpoints = TestGroup.endpoints(servers).split(",");
+        var endpoints = TestCluster.endpoints(servers).split(",");
         var holder = client(endpoints);
         var waiting = client(endpoints);
         var first = get(holder.recipes().withTtl(LONG).lock("a").acquireAsync());
         var second = waiting.recipes().withTtl(LONG).lock("a").acquireAsync();
-        TestGroup.await(() -> queue(holder) == 2);
+        TestCluster.await(() -> queue(holder) == 2);
         var third = holder.recipes().withTtl(LONG).lock("a").acquireAsync();
-        TestGroup.await(() -> queue(holder) == 3);
+        TestCluster.await(() -> queue(holder) == 3);
 
         servers.getFirst().close();
         assertThat(queue(holder)).isEqualTo(3);
@@ -161,20 +161,21 @@ class LockFaultsTest {
         var server = group.alone();
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
-        var other = client(TestGroup.endpoint(server));
+        var other = client(TestCluster.endpoint(server));
         try (var first = run(cutOff, "first")) {
-            TestGroup.await(first::isLeading);
+            TestCluster.await(first::isLeading);
             try (var second = run(other, "second")) {
                 proxy.cut();
-                TestGroup.await(second::isLeading);
+                TestCluster.await(second::isLeading);
                 assertThat(first.isLeading()).isFalse();
                 proxy.heal();
-                TestGroup.await(() -> other.keys().range(KeyRange.startingWith("e/")).count() == 2);
+                TestCluster.await(
+                        () -> other.keys().range(KeyRange.startingWith("e/")).count() == 2);
                 assertThat(first.isLeading()).isFalse();
                 assertThat(other.recipes().election("e").leader().orElseThrow().text())
                         .isEqualTo("second");
             }
-            TestGroup.await(first::isLeading);
+            TestCluster.await(first::isLeading);
         }
         assertThat(other.recipes().election("e").leader()).isEmpty();
     }
@@ -197,7 +198,7 @@ class LockFaultsTest {
     /// The clock of a paused process goes on, so it knows at once when it wakes up.
     @Test
     void aProcessThatWasPausedDoesNotWriteWhatTheNextHolderProtects() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var process =
                 new ProcessBuilder(

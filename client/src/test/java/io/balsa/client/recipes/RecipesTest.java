@@ -11,7 +11,7 @@ import io.balsa.client.Operation;
 import io.balsa.client.ServerKind;
 import io.balsa.client.Transaction;
 import io.balsa.raft.testkit.network.FaultProxy;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class RecipesTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private final ServerKind kind;
 
@@ -52,7 +52,7 @@ class RecipesTest {
 
     private BalsaClient client(String endpoint) {
         return group.keep(
-                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestGroup.PATIENCE)));
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.PATIENCE)));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
@@ -60,7 +60,8 @@ class RecipesTest {
     }
 
     private static void awaitKeys(BalsaClient client, String prefix, long count) {
-        TestGroup.await(() -> client.keys().range(KeyRange.startingWith(prefix)).count() == count);
+        TestCluster.await(
+                () -> client.keys().range(KeyRange.startingWith(prefix)).count() == count);
     }
 
     @Test
@@ -164,11 +165,11 @@ class RecipesTest {
     @Test
     void aBarrierIsThereUntilItIsLifted() throws Exception {
         var barrier = client().recipes().barrier("a");
-        assertThat(barrier.await(TestGroup.PATIENCE)).isTrue();
+        assertThat(barrier.await(TestCluster.PATIENCE)).isTrue();
         barrier.set();
         assertThat(barrier.await(Duration.ofMillis(1))).isFalse();
 
-        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestGroup.PATIENCE));
+        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestCluster.PATIENCE));
         barrier.release();
         assertThat(get(passed)).isTrue();
     }
@@ -182,7 +183,7 @@ class RecipesTest {
         var isFirstRead = new AtomicBoolean(true);
         var slow =
                 ClientOptions.of(endpoint)
-                        .withTimeout(TestGroup.PATIENCE)
+                        .withTimeout(TestCluster.PATIENCE)
                         .withObserver(attempt -> {
                             if (attempt.failure().isEmpty() && isFirstRead.getAndSet(false)) {
                                 barrier.release();
@@ -192,7 +193,7 @@ class RecipesTest {
                         });
         var waiter = group.keep(BalsaClient.of(slow));
 
-        assertThat(waiter.recipes().barrier("a").await(TestGroup.PATIENCE)).isTrue();
+        assertThat(waiter.recipes().barrier("a").await(TestCluster.PATIENCE)).isTrue();
     }
 
     @Test
@@ -227,22 +228,22 @@ class RecipesTest {
         var one = group.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
         var metadata = Map.of("zone", "b", "version", "2.1");
         try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
-            TestGroup.await(() -> found.all().size() == 2);
+            TestCluster.await(() -> found.all().size() == 2);
             assertThat(List.of(found.next().orElseThrow(), found.next().orElseThrow()))
                     .containsExactlyInAnyOrder(one.instance(), two.instance());
         }
-        TestGroup.await(() -> found.all().equals(List.of(one.instance())));
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
 
         isHealthy.set(false);
-        TestGroup.await(() -> found.all().isEmpty());
+        TestCluster.await(() -> found.all().isEmpty());
         isHealthy.set(true);
-        TestGroup.await(() -> found.all().equals(List.of(one.instance())));
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
 
         // As after a long pause of the process.
         var lease = client.keys().range(KeyRange.startingWith("services/")).first();
         client.leases().revoke(lease.orElseThrow().lease());
         awaitKeys(client, "services/", 1);
-        TestGroup.await(() -> found.all().equals(List.of(one.instance())));
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
     }
 
     private record Web(long port, Duration timeout) {
@@ -270,11 +271,11 @@ class RecipesTest {
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(changed);
 
         keys.put("config/web/port", "http");
-        TestGroup.await(() -> web.error().isPresent());
+        TestCluster.await(() -> web.error().isPresent());
         assertThat(web.error().orElseThrow()).hasMessage("port is 'http', not a whole number");
         assertThat(web.current()).isEqualTo(changed);
         keys.put("config/web/port", "8080");
-        TestGroup.await(() -> web.error().isEmpty());
+        TestCluster.await(() -> web.error().isEmpty());
         assertThat(seen).isEmpty();
     }
 
@@ -290,8 +291,8 @@ class RecipesTest {
         assertThat(cache.get("a/1").orElseThrow().text()).isEqualTo("1");
 
         var elsewhere = keys.put("b", "1").origin().revision();
-        assertThat(cache.await(elsewhere, TestGroup.PATIENCE)).isTrue();
-        assertThat(cache.refresh(TestGroup.PATIENCE)).isTrue();
+        assertThat(cache.await(elsewhere, TestCluster.PATIENCE)).isTrue();
+        assertThat(cache.refresh(TestCluster.PATIENCE)).isTrue();
 
         proxy.cut();
         keys.delete("a/gone");
@@ -301,9 +302,9 @@ class RecipesTest {
         proxy.heal();
 
         if (kind == ServerKind.ETCD) { // An old one reports progress ahead of its changes.
-            TestGroup.await(() -> cache.get("a/2").isPresent());
+            TestCluster.await(() -> cache.get("a/2").isPresent());
         }
-        assertThat(cache.await(last, TestGroup.PATIENCE)).isTrue();
+        assertThat(cache.await(last, TestCluster.PATIENCE)).isTrue();
         var state = cache.state();
         assertThat(state.revision()).isGreaterThanOrEqualTo(last);
         assertThat(List.copyOf(state.keyValues().values()))
@@ -320,12 +321,12 @@ class RecipesTest {
         cache.onChange(state -> {
             if (state.keyValues().isEmpty()) {
                 client.keys().put("a/1", "");
-                assertThat(cache.refresh(TestGroup.PATIENCE)).isTrue();
+                assertThat(cache.refresh(TestCluster.PATIENCE)).isTrue();
             }
             sizes.add(state.keyValues().size());
         });
 
-        TestGroup.await(() -> sizes.size() == 2);
+        TestCluster.await(() -> sizes.size() == 2);
         assertThat(sizes).containsExactly(0, 1);
     }
 

@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ClientMetersTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @Test
     void countsAttemptsByMemberAndOutcome() throws Exception {
-        var away = TestGroup.unusedEndpoint();
-        var member = TestGroup.endpoint(group.alone());
+        var away = TestCluster.unusedEndpoint();
+        var member = TestCluster.endpoint(group.alone());
         var registry = new SimpleMeterRegistry();
         var options = ClientOptions.of(away, member).withObserver(new ClientMeters(registry));
         var keys = group.keep(BalsaClient.of(options)).keys();

@@ -3,7 +3,7 @@ package io.balsa.shedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
@@ -26,14 +26,14 @@ class BalsaLockProviderTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(50);
 
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private BalsaClient client;
     private BalsaLockProvider provider;
 
     @BeforeEach
     void start() throws Exception {
-        client = group.keep(BalsaClient.of(TestGroup.endpoint(group.alone())));
+        client = group.keep(BalsaClient.of(TestCluster.endpoint(group.alone())));
         provider = new BalsaLockProvider(client);
     }
 
@@ -46,7 +46,7 @@ class BalsaLockProviderTest {
     }
 
     private void awaitRelease(String name) {
-        TestGroup.await(() -> client.keys().get("shedlock/" + name).isEmpty());
+        TestCluster.await(() -> client.keys().get("shedlock/" + name).isEmpty());
     }
 
     @Test

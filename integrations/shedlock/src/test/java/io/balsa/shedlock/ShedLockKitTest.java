@@ -3,7 +3,7 @@ package io.balsa.shedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
@@ -16,13 +16,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// milliseconds, so they run only on request, on an idle machine.
 @EnabledIfSystemProperty(named = "shedlock.kit", matches = "true")
 class ShedLockKitTest extends AbstractExtensibleLockProviderIntegrationTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private BalsaClient client;
 
     @BeforeEach
     void start() throws Exception {
-        client = group.keep(BalsaClient.of(TestGroup.endpoint(group.alone())));
+        client = group.keep(BalsaClient.of(TestCluster.endpoint(group.alone())));
         client.keys().put("connected", "");
     }
 

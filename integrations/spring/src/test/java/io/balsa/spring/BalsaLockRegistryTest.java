@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class BalsaLockRegistryTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private BalsaLockRegistry registry(BalsaClient client) {
         return new BalsaLockRegistry(client.recipes().withTtl(Duration.ofSeconds(60)), "locks/");
@@ -26,7 +26,7 @@ class BalsaLockRegistryTest {
     @Test
     @SuppressWarnings("LockNotBeforeTry") // It looks what happens between the two.
     void oneThreadOfAllProcessesHasALock() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
         var here = registry(group.keep(BalsaClient.of(endpoint))).obtain("a");
         var there = registry(group.keep(BalsaClient.of(endpoint))).obtain("a");
         here.lock();
@@ -48,14 +48,14 @@ class BalsaLockRegistryTest {
     /// Spring's own election works with these locks.
     @Test
     void springElectsALeader() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
         var first = initiator(endpoint, "first");
-        TestGroup.await(() -> isLeader(first));
+        TestCluster.await(() -> isLeader(first));
         var second = initiator(endpoint, "second");
         assertThat(isLeader(second)).isFalse();
 
         first.stop();
-        TestGroup.await(() -> isLeader(second));
+        TestCluster.await(() -> isLeader(second));
         assertThat(isLeader(first)).isFalse();
     }
 

@@ -112,7 +112,7 @@ public final class TestMembers implements AfterEachCallback {
     }
 
     /// Three members that know each other and wait for somebody to create their group.
-    public List<Server> threeOfNoGroup() throws Exception {
+    public List<Server> threeUnbootstrapped() throws Exception {
         var servers = new ArrayList<Server>();
         for (var each : settingsOfThree()) {
             each.put("cluster.bootstrap", "false");

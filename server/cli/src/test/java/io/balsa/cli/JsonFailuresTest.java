@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.Json;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that a failure with `--output json` is one object on one line of standard error.
 class JsonFailuresTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @ParameterizedTest
     @ValueSource(
@@ -44,7 +44,7 @@ class JsonFailuresTest {
 
     @Test
     void nobodyIsThere() throws Exception {
-        var nobody = TestGroup.unusedEndpoint();
+        var nobody = TestCluster.unusedEndpoint();
 
         for (var command : new String[] {"get k", "cluster transfer", "cluster watch"}) {
             var failure = failure(CliRunner.run((command + " -o json -e " + nobody).split(" ")));
@@ -59,7 +59,7 @@ class JsonFailuresTest {
 
     @Test
     void whatAMemberRefusesAndWhatIsNotThere() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
 
         var unknown =
                 failure(CliRunner.run("cluster", "promote", "9", "-o", "json", "-e", endpoint));

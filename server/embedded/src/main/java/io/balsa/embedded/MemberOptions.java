@@ -46,7 +46,7 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
         var peers = new StringBuilder();
         others.forEach((other, address) ->
                 peers.append(peers.isEmpty() ? "" : ",").append(other).append('=').append(address));
-        return new MemberOptions(usual(folder), OpenPorts.FOR_MEMBERS)
+        return new MemberOptions(usual(folder), OpenPorts.PEER_ONLY)
                 .with("node.node_id", Long.toString(id))
                 .with("node.listen_addr", listen)
                 .with("cluster.peers", peers.toString());

@@ -1,4 +1,4 @@
-/// Real members for tests. Start with [TestGroup].
+/// Real members for tests. Start with [TestCluster].
 @NullMarked
 package io.balsa.testkit;
 

@@ -82,7 +82,7 @@ final class LimitConfigReader {
                 WatchLimits.ofHeap(percent("watch_heap_percent", WatchLimits.HEAP_PERCENT)),
                 count("watches_per_connection_max", usual.connectionWatchesMax()),
                 Math.min(responseBytesMax, 1 << 30),
-                millis("watch_progress_interval_ms", usual.silenceNanosMax()));
+                millis("watch_progress_interval_ms", usual.progressIntervalNanos()));
     }
 
     /// 0 selects the default: a share of the heap, or a fixed size for the on-disk engine.

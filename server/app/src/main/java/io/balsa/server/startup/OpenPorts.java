@@ -5,7 +5,7 @@ public enum OpenPorts {
     /// The client port and the peer port.
     ALL,
     /// Only the peer port. Clients are in-process (`Server.services`).
-    FOR_MEMBERS,
+    PEER_ONLY,
     /// None: the member is standalone, and its clients are in-process.
     NONE
 }

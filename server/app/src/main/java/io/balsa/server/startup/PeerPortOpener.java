@@ -82,7 +82,7 @@ public final class PeerPortOpener {
 
     private static TransportProtocol protocol(ServerConfig config, OpenPorts ports) {
         if (ports == OpenPorts.NONE) {
-            return new NoConnections();
+            return new StandaloneProtocol();
         }
         return switch (config.raft().peerProtocol()) {
             case GRPC -> new GrpcProtocol();

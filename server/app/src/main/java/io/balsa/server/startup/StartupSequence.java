@@ -22,7 +22,7 @@ import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.service.membership.GroupAdministration;
+import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.NotAMember;
@@ -183,9 +183,7 @@ public final class StartupSequence {
             deadlines.later(() -> hasListened.complete(true), nanos);
         }
         return new MembershipRequests(
-                new GroupAdministration(node, deadlines),
-                config.cluster().isJoining(),
-                hasListened);
+                new ClusterAdmin(node, deadlines), config.cluster().isJoining(), hasListened);
     }
 
     private Leases.Limits leaseLimits() {

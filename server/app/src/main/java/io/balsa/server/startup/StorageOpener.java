@@ -47,7 +47,7 @@ public final class StorageOpener {
     /// Migrates the log first if its kind differs from the configured one.
     private static MemberStores stores(ServerConfig config, DataDirectory directory)
             throws IOException {
-        var logs = new LogFolders(directory, config.raft().segmentBytes());
+        var logs = new LogDirectories(directory, config.raft().segmentBytes());
         var snapshots = directory.disk("snapshots");
         var isRepairing = config.raft().repairsData() && !config.cluster().peers().isEmpty();
         var wanted = config.storage().log();

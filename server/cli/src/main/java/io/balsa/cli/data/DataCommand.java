@@ -19,7 +19,7 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
-import io.balsa.server.startup.LogFolders;
+import io.balsa.server.startup.LogDirectories;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
@@ -48,11 +48,11 @@ public final class DataCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     /// The open folders of a member.
-    record Disks(DataDirectory directory, LogFolders logs, FileDisk snapshots)
+    record Disks(DataDirectory directory, LogDirectories logs, FileDisk snapshots)
             implements AutoCloseable {
         static Disks open(Path folder) throws IOException {
             var directory = DataDirectory.openExisting(folder);
-            var logs = new LogFolders(directory, SegmentedLog.SEGMENT_BYTES);
+            var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(directory, logs, directory.disk("snapshots"));
         }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 class AuthCommandsTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private String endpoints = "";
 
     @Test
     void usersDoWhatTheirRolesPermit() throws Exception {
-        endpoints = TestGroup.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(group.alone());
         does("user", "add", "root:secret");
         does("user", "grant-role", "root", "root");
         does("user", "add", "ann:word");

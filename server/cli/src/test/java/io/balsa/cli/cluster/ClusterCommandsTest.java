@@ -12,7 +12,7 @@ import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.Json;
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.Server;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,12 +25,12 @@ class ClusterCommandsTest {
     private static final long SILENCE_NANOS = SECONDS.toNanos(6);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @Test
     void foundsAGroupAndLetsItGrowAndShrink() throws Exception {
-        var servers = group.threeOfNoGroup();
-        var first = TestGroup.endpoint(servers.getFirst());
+        var servers = group.threeUnbootstrapped();
+        var first = TestCluster.endpoint(servers.getFirst());
 
         assertThat(ok("cluster init -e " + first).out())
                 .startsWith("MEMBER  PART   ADDRESS")
@@ -40,14 +40,14 @@ class ClusterCommandsTest {
                                 .out())
                 .contains("2       learner  " + servers.get(1).peerAddress());
         assertThat(ok("cluster promote 2 -e " + first).out()).contains("2       voter ");
-        var all = TestGroup.endpoints(servers);
+        var all = TestCluster.endpoints(servers);
         var third =
                 ok(
                         "cluster add-learner 3=%s --promote -o json -e %s"
                                 .formatted(peer(servers.get(2)), all));
         assertThat(Json.parse(third.out()).at("/members/2/voter").asBoolean()).isTrue();
         assertThat(ok("cluster transfer 2 -e " + all).out()).startsWith("member 2 leads, term ");
-        assertThat(TestGroup.leader(servers)).isSameAs(servers.get(1));
+        assertThat(TestCluster.leader(servers)).isSameAs(servers.get(1));
         var removed = Json.parse(ok("cluster remove 3 -o json -e " + all).out());
         assertThat(removed.get("members")).hasSize(2);
         assertThat(removed.at("/retired/0").asLong()).isEqualTo(3);
@@ -56,7 +56,7 @@ class ClusterCommandsTest {
     /// A leader that was just elected has heard of nobody yet.
     @Test
     void takesNobodyForGoneRightAfterAnElection() throws Exception {
-        var all = TestGroup.endpoints(group.three());
+        var all = TestCluster.endpoints(group.three());
 
         for (var round = 1; round <= 6; round++) {
             ok("cluster transfer %d -e %s".formatted(round % 3 + 1, all));
@@ -65,7 +65,7 @@ class ClusterCommandsTest {
 
     @Test
     void foundsAGroupOfSeveralMembersAtOnce() throws Exception {
-        var servers = group.threeOfNoGroup();
+        var servers = group.threeUnbootstrapped();
 
         ok(
                 "cluster init 1=%s 2=%s 3=%s -e %s"
@@ -73,16 +73,16 @@ class ClusterCommandsTest {
                                 peer(servers.get(0)),
                                 peer(servers.get(1)),
                                 peer(servers.get(2)),
-                                TestGroup.endpoint(servers.getFirst())));
+                                TestCluster.endpoint(servers.getFirst())));
 
-        TestGroup.await(() -> servers.stream().allMatch(s -> s.state().leader() != null));
+        TestCluster.await(() -> servers.stream().allMatch(s -> s.state().leader() != null));
     }
 
     /// Also where others are not there at all, as with the default endpoints.
     @Test
     void saysAtOnceHowMembersOfNoGroupGetOne() throws Exception {
-        var servers = group.threeOfNoGroup();
-        var first = TestGroup.endpoint(servers.getFirst());
+        var servers = group.threeUnbootstrapped();
+        var first = TestCluster.endpoint(servers.getFirst());
 
         assertTimeout(
                 PATIENCE.dividedBy(2),
@@ -107,17 +107,17 @@ class ClusterCommandsTest {
     @Test
     void handsLeadershipToWhomeverIsUpToDate() throws Exception {
         var servers = group.three();
-        var before = TestGroup.leader(servers);
+        var before = TestCluster.leader(servers);
 
-        var outcome = ok("cluster transfer -o json -e " + TestGroup.endpoints(servers));
+        var outcome = ok("cluster transfer -o json -e " + TestCluster.endpoints(servers));
 
         assertThat(Json.parse(outcome.out()).get("term").asLong()).isGreaterThan(1);
-        assertThat(TestGroup.leader(TestGroup.without(before, servers))).isNotNull();
+        assertThat(TestCluster.leader(TestCluster.without(before, servers))).isNotNull();
     }
 
     @Test
     void refusesWhatTheGroupRefusesAndSaysWhatToDo() throws Exception {
-        var one = TestGroup.endpoint(group.alone());
+        var one = TestCluster.endpoint(group.alone());
 
         failed(run("cluster init -e " + one), "belongs to", "shows its group");
         failed(run("cluster promote 9 -e " + one), "9", "lists the members");
@@ -130,14 +130,14 @@ class ClusterCommandsTest {
     @Test
     void doesNotRemoveOrHandOverWhereTheOthersAreDown() throws Exception {
         var servers = group.three();
-        var leader = TestGroup.leader(servers);
-        var others = TestGroup.without(leader, servers);
+        var leader = TestCluster.leader(servers);
+        var others = TestCluster.without(leader, servers);
         var down = others.getFirst().state().member().value();
         var up = others.getLast().state().member().value();
         others.getFirst().close();
-        var asked = TestGroup.endpoints(List.of(leader, others.getLast()));
+        var asked = TestCluster.endpoints(List.of(leader, others.getLast()));
 
-        TestGroup.await(() -> servers.stream().anyMatch(server -> hasLost(server, down)));
+        TestCluster.await(() -> servers.stream().anyMatch(server -> hasLost(server, down)));
         failed(run("cluster transfer %d -e %s".formatted(down, asked)), "not heard of member");
         failed(
                 run("cluster remove %d -e %s".formatted(up, asked)),
@@ -149,15 +149,15 @@ class ClusterCommandsTest {
     /// Does it lead, and has not heard of `member` for so long that commands take that to be down?
     private static boolean hasLost(Server server, long member) {
         var follower = server.state().followers().get(MemberId.of(member));
-        return TestGroup.leads(server)
+        return TestCluster.leads(server)
                 && follower != null
                 && follower.contactAgeNanos() > SILENCE_NANOS;
     }
 
     @Test
     void saysHowFarALearnerIsThatDoesNotCatchUp() throws Exception {
-        var one = TestGroup.endpoint(group.alone());
-        var nobody = TestGroup.unusedEndpoint();
+        var one = TestCluster.endpoint(group.alone());
+        var nobody = TestCluster.unusedEndpoint();
 
         var outcome =
                 run("cluster add-learner 2=%s --catch-up-timeout 1ms -e %s".formatted(nobody, one));
@@ -175,12 +175,12 @@ class ClusterCommandsTest {
     @Test
     void saysThatNobodyLeadsWhenTheMajorityIsGone() throws Exception {
         var servers = group.three();
-        var leader = TestGroup.leader(servers);
-        for (var follower : TestGroup.without(leader, servers)) {
+        var leader = TestCluster.leader(servers);
+        for (var follower : TestCluster.without(leader, servers)) {
             follower.close();
         }
-        var last = TestGroup.endpoint(leader);
-        TestGroup.await(() -> leader.state().leader() == null);
+        var last = TestCluster.endpoint(leader);
+        TestCluster.await(() -> leader.state().leader() == null);
 
         for (var change :
                 List.of("transfer", "promote 2", "remove 2", "add-learner 4=127.0.0.1:1")) {
@@ -203,7 +203,7 @@ class ClusterCommandsTest {
 
     @Test
     void saysWhenNobodyIsThere() throws Exception {
-        var nobody = TestGroup.unusedEndpoint();
+        var nobody = TestCluster.unusedEndpoint();
 
         for (var command :
                 List.of(
@@ -223,8 +223,8 @@ class ClusterCommandsTest {
     @Test
     void watchesLeadershipMoveAndMembersGo() throws Exception {
         var servers = group.three();
-        TestGroup.awaitRest(servers);
-        var all = TestGroup.endpoints(servers);
+        TestCluster.awaitAllApplied(servers);
+        var all = TestCluster.endpoints(servers);
 
         var first = ok("cluster watch --changes 3 -e " + all);
         assertThat(first.out().lines())
@@ -240,22 +240,22 @@ class ClusterCommandsTest {
     @Test
     void watchShowsANewLeaderAndANewMemberUntilNobodyReads() throws Exception {
         var servers = group.three();
-        var all = TestGroup.endpoints(servers);
-        var next = TestGroup.without(TestGroup.leader(servers), servers).getFirst();
+        var all = TestCluster.endpoints(servers);
+        var next = TestCluster.without(TestCluster.leader(servers), servers).getFirst();
         var id = next.state().member().value();
         var reader = new OutputReader();
         var watch =
                 CompletableFuture.supplyAsync(() ->
                         CliRunner.runInto(reader, "cluster", "watch", "-o", "json", "-e", all));
-        TestGroup.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[]"));
+        TestCluster.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[]"));
 
         ok("cluster transfer %d -e %s".formatted(id, all));
-        TestGroup.await(() -> reader.hasRead("\"role\":\"Leader\",\"leader\":" + id));
-        ok("cluster add-learner 4=%s --no-wait -e %s".formatted(TestGroup.unusedEndpoint(), all));
-        TestGroup.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[4]"));
+        TestCluster.await(() -> reader.hasRead("\"role\":\"Leader\",\"leader\":" + id));
+        ok("cluster add-learner 4=%s --no-wait -e %s".formatted(TestCluster.unusedEndpoint(), all));
+        TestCluster.await(() -> reader.hasRead("\"voters\":[1,2,3],\"learners\":[4]"));
         reader.leave();
 
-        TestGroup.await(() -> run("put k v -e " + all).exitCode() == 0 && watch.isDone());
+        TestCluster.await(() -> run("put k v -e " + all).exitCode() == 0 && watch.isDone());
         assertThat(watch.join()).isZero();
     }
 

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.Json;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class StatusCommandTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @Test
     void showsARowForEachMemberAndWhyOneDoesNotAnswer() throws Exception {
-        var up = TestGroup.endpoint(group.alone());
-        var down = TestGroup.unusedEndpoint();
+        var up = TestCluster.endpoint(group.alone());
+        var down = TestCluster.unusedEndpoint();
 
         var outcome = CliRunner.run("cluster", "status", "-e", up + "," + down);
 
@@ -37,8 +37,8 @@ class StatusCommandTest {
 
     @Test
     void printsJsonForPrograms() throws Exception {
-        var up = TestGroup.endpoint(group.alone());
-        var down = TestGroup.unusedEndpoint();
+        var up = TestCluster.endpoint(group.alone());
+        var down = TestCluster.unusedEndpoint();
 
         var json = Json.parse(CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
 
@@ -52,9 +52,9 @@ class StatusCommandTest {
     @Test
     void endsWithZeroWhenAllAreThereAndOneLeads() throws Exception {
         var servers = group.three();
-        TestGroup.leader(servers);
-        var all = TestGroup.endpoints(servers);
-        TestGroup.await(
+        TestCluster.leader(servers);
+        var all = TestCluster.endpoints(servers);
+        TestCluster.await(
                 () -> CliRunner.run("cluster", "status", "-e", all).out().contains("replicating"));
 
         var outcome = CliRunner.run("cluster", "status", "-e", all);
@@ -65,7 +65,7 @@ class StatusCommandTest {
 
     @Test
     void endsWithThreeWhenNobodyAnswers() throws Exception {
-        var outcome = CliRunner.run("cluster", "status", "-e", TestGroup.unusedEndpoint());
+        var outcome = CliRunner.run("cluster", "status", "-e", TestCluster.unusedEndpoint());
 
         assertThat(outcome.exitCode()).isEqualTo(3);
         assertThat(outcome.out()).contains("connection refused");

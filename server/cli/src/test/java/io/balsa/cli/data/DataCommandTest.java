@@ -15,7 +15,7 @@ import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 class DataCommandTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @TempDir private Path folder;
 
@@ -41,8 +41,8 @@ class DataCommandTest {
     void writeSomething() throws Exception {
         data = folder.resolve("data").toString();
         var server = start("segmented");
-        var address = TestGroup.endpoint(server);
-        TestGroup.await(() -> TestGroup.leads(server));
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
         assertThat(CliRunner.run("put", "color", "blue", "-e", address).exitCode()).isZero();
         assertThat(CliRunner.run("data", "verify", data).err()).contains("is in use by process");
         server.close();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import java.util.List;
 /// Checks that values of any bytes pass through the command unchanged. Runs processes without a
 /// language setting.
 class BinaryValuesTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private String endpoint = "";
 
@@ -26,7 +26,7 @@ class BinaryValuesTest {
 
     @BeforeEach
     void start() throws Exception {
-        endpoint = TestGroup.endpoint(group.alone());
+        endpoint = TestCluster.endpoint(group.alone());
     }
 
     @Test

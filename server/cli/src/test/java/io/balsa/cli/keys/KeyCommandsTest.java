@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 class KeyCommandsTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private String endpoint = "";
 
     @BeforeEach
     void start() throws Exception {
-        endpoint = TestGroup.endpoint(group.alone());
+        endpoint = TestCluster.endpoint(group.alone());
     }
 
     @Test
@@ -230,7 +230,7 @@ class KeyCommandsTest {
 
     @Test
     void triesTheNextMemberWhenOneIsDown() throws Exception {
-        var both = "%s,%s".formatted(TestGroup.unusedEndpoint(), endpoint);
+        var both = "%s,%s".formatted(TestCluster.unusedEndpoint(), endpoint);
 
         assertThat(CliRunner.run("put", "k", "v", "-e", both, "--timeout", "60s").exitCode())
                 .isZero();
@@ -253,7 +253,7 @@ class KeyCommandsTest {
 
     @Test
     void saysWhomItCouldNotReachAndWhatToDo() throws Exception {
-        var nobody = TestGroup.unusedEndpoint();
+        var nobody = TestCluster.unusedEndpoint();
 
         for (var command :
                 new String[] {"get k", "put k v", "del k", "range", "cas k v --if-absent"}) {
@@ -282,18 +282,20 @@ class KeyCommandsTest {
     @Test
     void saysWhetherAWriteMayHaveHappenedWhenTheMajorityIsGone() throws Exception {
         var servers = group.three();
-        var leader = TestGroup.leader(servers);
-        for (var follower : TestGroup.without(leader, servers)) {
+        var leader = TestCluster.leader(servers);
+        for (var follower : TestCluster.without(leader, servers)) {
             follower.close();
         }
 
         var put =
-                CliRunner.run("put", "k", "v", "-e", TestGroup.endpoint(leader), "--timeout", "4s");
-        var get = CliRunner.run("get", "k", "-e", TestGroup.endpoint(leader), "--timeout", "4s");
+                CliRunner.run(
+                        "put", "k", "v", "-e", TestCluster.endpoint(leader), "--timeout", "4s");
+        var get = CliRunner.run("get", "k", "-e", TestCluster.endpoint(leader), "--timeout", "4s");
 
         assertThat(put.exitCode()).isIn(4, 5);
         assertThat(put.err())
-                .contains(TestGroup.endpoint(leader), "'balsa cluster status' shows who is there");
+                .contains(
+                        TestCluster.endpoint(leader), "'balsa cluster status' shows who is there");
         assertThat(put.err().contains("It may have happened")).isEqualTo(put.exitCode() == 5);
         assertThat(get.exitCode()).isEqualTo(4);
         assertThat(
@@ -301,7 +303,7 @@ class KeyCommandsTest {
                                 "get",
                                 "k",
                                 "-e",
-                                TestGroup.endpoint(leader),
+                                TestCluster.endpoint(leader),
                                 "--consistency",
                                 "local"))
                 .isEqualTo(new Outcome(1, "", "balsa: 'k' is not there\n"));

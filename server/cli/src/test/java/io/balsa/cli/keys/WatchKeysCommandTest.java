@@ -9,7 +9,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.KeyRange;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.netty.NettyChannelBuilder;
@@ -25,11 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class WatchKeysCommandTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @Test
     void showsTheChangesOfKeysFromARevisionOn() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
         write(endpoint);
 
         var simple = watch(endpoint, "a/", "--prefix", "--revision", "2", "--changes", "3");
@@ -49,7 +49,7 @@ class WatchKeysCommandTest {
 
     @Test
     void showsWhatIsThereNowAndThenEveryChange() throws Exception {
-        var endpoint = TestGroup.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(group.alone());
         write(endpoint);
         var out = new StringWriter();
         var watch =
@@ -66,7 +66,7 @@ class WatchKeysCommandTest {
                                 "60s",
                                 "-e",
                                 endpoint));
-        TestGroup.await(() -> out.toString().equals("put\tb\tx\n"));
+        TestCluster.await(() -> out.toString().equals("put\tb\tx\n"));
         try (var client = patient(endpoint)) {
             client.keys().put("a/1", "z");
         }
@@ -95,7 +95,7 @@ class WatchKeysCommandTest {
     @Test
     void saysThatWhatItWouldHaveToShowIsCompacted() throws Exception {
         var server = group.alone();
-        var endpoint = TestGroup.endpoint(server);
+        var endpoint = TestCluster.endpoint(server);
         try (var client = patient(endpoint)) {
             client.keys().put("a", "x");
             client.keys().put("a", "y");
@@ -118,7 +118,7 @@ class WatchKeysCommandTest {
     @Test
     void goesOnWhenTheMemberThatItAskedIsLost() throws Exception {
         var servers = group.three();
-        var endpoints = TestGroup.endpoints(servers);
+        var endpoints = TestCluster.endpoints(servers);
         try (var client = patient(endpoints.split(","))) {
             client.keys().put("a", "1");
             var out = new StringWriter();
@@ -135,7 +135,7 @@ class WatchKeysCommandTest {
                                     "-e",
                                     endpoints));
             client.keys().put("a", "2");
-            TestGroup.await(() -> out.toString().contains("put\ta\t2\n"));
+            TestCluster.await(() -> out.toString().contains("put\ta\t2\n"));
             servers.getFirst().close();
             client.keys().put("a", "3");
 

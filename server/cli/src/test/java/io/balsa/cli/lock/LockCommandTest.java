@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.client.BalsaClient;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class LockCommandTest {
                     System.getProperty("java.class.path"),
                     "io.balsa.cli.Main");
 
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     private final List<Process> processes = new ArrayList<>();
 
@@ -49,7 +49,7 @@ class LockCommandTest {
 
     @Test
     void theCommandGetsItsTokenAndItsExitCodeComesBack() throws Exception {
-        var members = TestGroup.endpoint(group.alone());
+        var members = TestCluster.endpoint(group.alone());
 
         assertThat(run(members, "lock", "a", "--", "sh", "-c", "exit $BALSA_FENCING_TOKEN"))
                 .isEqualTo(new Outcome(2, "", ""));
@@ -59,7 +59,7 @@ class LockCommandTest {
 
     @Test
     void aSignalEndsTheCommandBeforeOthersGetTheLock() throws Exception {
-        var members = TestGroup.endpoint(group.alone());
+        var members = TestCluster.endpoint(group.alone());
         var script = "trap 'echo ending; exit 7' TERM; echo started; while :; do sleep 0.1; done";
         var first = start(members, "lock", "a", "--ttl", "10m", "--", "sh", "-c", script);
         var output = first.inputReader(UTF_8);
@@ -78,7 +78,7 @@ class LockCommandTest {
     @Test
     void theCommandEndsWhenTheLockIsLost() throws Exception {
         var server = group.alone();
-        var members = TestGroup.endpoint(server);
+        var members = TestCluster.endpoint(server);
         var script = "echo started; sleep 1000";
         var process = start(members, "lock", "a", "--ttl", "3s", "--", "sh", "-c", script);
         var output = process.inputReader(UTF_8);
@@ -92,7 +92,7 @@ class LockCommandTest {
 
     @Test
     void theNextCandidateLeadsWhenTheLeaderEnds() throws Exception {
-        var members = TestGroup.endpoint(group.alone());
+        var members = TestCluster.endpoint(group.alone());
         assertThat(run(members, "elect", "e").exitCode()).isEqualTo(1);
         var first = start(members, "elect", "e", "one", "--ttl", "10m");
         await(first.inputReader(UTF_8), "leads e, fencing token ");
@@ -108,7 +108,7 @@ class LockCommandTest {
 
     @Test
     void aValueThatIsNoTextIsShownInBase64() throws Exception {
-        var members = TestGroup.endpoint(group.alone());
+        var members = TestCluster.endpoint(group.alone());
         var client = group.keep(BalsaClient.of(members));
         client.keys().put(ByteString.copyFromUtf8("e/1"), ByteString.fromHex("ff00"));
 
@@ -119,7 +119,7 @@ class LockCommandTest {
 
     @Test
     void theCommandCanWriteForAsLongAsTheLockIsHeld() throws Exception {
-        var members = TestGroup.endpoint(group.alone());
+        var members = TestCluster.endpoint(group.alone());
         var write = " \"$@\" cas k 1 --if-lock-held --timeout 60s -e " + members;
         var arguments =
                 new ArrayList<>(

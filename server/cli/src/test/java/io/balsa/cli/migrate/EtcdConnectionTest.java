@@ -6,7 +6,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
 
@@ -16,11 +16,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.List;
 
 class EtcdConnectionTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @Test
     void logsInAtTheNextMemberIfTheFirstIsDown() throws Exception {
-        var address = TestGroup.endpoint(group.alone());
+        var address = TestCluster.endpoint(group.alone());
         for (var command :
                 List.of("user add root:secret", "user grant-role root root", "auth enable")) {
             var outcome = CliRunner.run((command + " -e " + address).split(" "));

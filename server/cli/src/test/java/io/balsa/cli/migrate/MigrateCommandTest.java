@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.cli.CliRunner;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import java.util.Map;
 /// Moves from a server with etcd's API, which is Balsa here.
 /// `tests/compatibility/etcdctl/migrate.sh` does it with etcd.
 class MigrateCommandTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @TempDir private Path folder;
 
@@ -29,7 +29,7 @@ class MigrateCommandTest {
 
     @BeforeEach
     void beginWithASnapshot() throws Exception {
-        old = TestGroup.endpoint(group.alone());
+        old = TestCluster.endpoint(group.alone());
         run("put", "a", "1", "-e", old);
         var lease = run("lease", "grant", "1h", "-e", old, "-o", "json");
         run("put", "leased", "1", "--lease", field("lease", lease), "-e", old);
@@ -53,7 +53,7 @@ class MigrateCommandTest {
                                 "1h"));
         settings.forEach((key, value) -> restore.addAll(List.of("--set", key + "=" + value)));
         run(restore.toArray(String[]::new));
-        target = TestGroup.endpoint(group.keep(Server.start(ConfigReader.withoutFile(settings))));
+        target = TestCluster.endpoint(group.keep(Server.start(ConfigReader.withoutFile(settings))));
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
-import io.balsa.testkit.TestGroup;
+import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,13 +29,13 @@ import java.util.List;
 import java.util.Map;
 
 class SnapshotCommandTest {
-    @RegisterExtension final TestGroup group = new TestGroup();
+    @RegisterExtension final TestCluster group = new TestCluster();
 
     @TempDir private Path folder;
 
     @Test
     void threeMembersBeginWithWhatAnotherClusterHad() throws Exception {
-        var old = TestGroup.endpoint(group.alone());
+        var old = TestCluster.endpoint(group.alone());
         run("put", "a", "1", "-e", old);
         run("put", "a", "2", "-e", old);
         var file = folder.resolve("saved").toString();
@@ -51,7 +51,7 @@ class SnapshotCommandTest {
             members.add(group.keep(Server.start(ConfigReader.withoutFile(settings))));
         }
 
-        var restored = TestGroup.endpoints(members);
+        var restored = TestCluster.endpoints(members);
         assertThat(run("get", "a", "-e", restored)).contains("2");
         run("put", "b", "3", "-e", restored);
         assertThat(run("get", "b", "-o", "json", "-e", restored)).contains("1000000004");
@@ -83,7 +83,7 @@ class SnapshotCommandTest {
 
     @Test
     void refusesToRestoreWhereItWouldDoHarm() throws Exception {
-        var old = TestGroup.endpoint(group.alone());
+        var old = TestCluster.endpoint(group.alone());
         var file = folder.resolve("saved").toString();
         run("snapshot", "save", file, "-e", old);
         var full = Files.createDirectory(folder.resolve("full"));

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.service.membership.GroupRequest;
-import io.balsa.server.service.membership.GroupRequest.Conditional;
+import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.ChangeMembershipRequest;
 import io.balsa.wire.v1.MemberAddress;
@@ -28,9 +28,11 @@ final class AdminRequests {
     static Conditional of(AddLearnerRequest request) {
         var millis = Integer.toUnsignedLong(request.getTimeoutMs());
         var within =
-                millis == 0 ? GroupRequest.AddLearner.PATIENCE_NANOS : MILLISECONDS.toNanos(millis);
+                millis == 0
+                        ? ClusterChange.AddLearner.PATIENCE_NANOS
+                        : MILLISECONDS.toNanos(millis);
         var learner =
-                new GroupRequest.AddLearner(
+                new ClusterChange.AddLearner(
                         id(request.getMember().getId()),
                         request.getMember().getPeerAddress(),
                         request.getAutoPromote(),
@@ -39,18 +41,18 @@ final class AdminRequests {
     }
 
     static Conditional of(PromoteRequest request) {
-        var promote = new GroupRequest.Promote(ids(request.getLearnersList()));
+        var promote = new ClusterChange.Promote(ids(request.getLearnersList()));
         return expecting(promote, request.hasExpected(), request.getExpected());
     }
 
     static Conditional of(ChangeMembershipRequest request) {
         var voters = addresses(request.getVotersList());
-        var replace = new GroupRequest.ReplaceVoters(voters, request.getRetain());
+        var replace = new ClusterChange.ReplaceVoters(voters, request.getRetain());
         return expecting(replace, request.hasExpected(), request.getExpected());
     }
 
     static Conditional of(RemoveRequest request) {
-        var remove = new GroupRequest.Remove(ids(request.getMembersList()));
+        var remove = new ClusterChange.Remove(ids(request.getMembersList()));
         return expecting(remove, request.hasExpected(), request.getExpected());
     }
 
@@ -58,13 +60,13 @@ final class AdminRequests {
         if (request.getMembersList().isEmpty()) {
             throw new IllegalArgumentException("specify at least one member");
         }
-        var move = new GroupRequest.Move(addresses(request.getMembersList()));
+        var move = new ClusterChange.Move(addresses(request.getMembersList()));
         return expecting(move, request.hasExpected(), request.getExpected());
     }
 
     static Conditional of(TransferRequest request) {
         var to = request.getTo();
-        return new GroupRequest.Transfer(to == 0 ? null : id(to)).always();
+        return new ClusterChange.Transfer(to == 0 ? null : id(to)).always();
     }
 
     static SortedMap<MemberId, String> addresses(List<MemberAddress> members) {
@@ -93,7 +95,7 @@ final class AdminRequests {
     }
 
     private static Conditional expecting(
-            GroupRequest request, boolean isExpected, io.balsa.wire.v1.EntryId expected) {
+            ClusterChange request, boolean isExpected, io.balsa.wire.v1.EntryId expected) {
         return isExpected
                 ? new Conditional(request, new EntryId(expected.getTerm(), expected.getIndex()))
                 : request.always();

@@ -10,8 +10,8 @@ import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.health.Readiness;
-import io.balsa.server.service.membership.GroupAdministration;
-import io.balsa.server.service.membership.GroupRequest.Conditional;
+import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -40,7 +40,7 @@ public final class AdminService implements AutoCloseable {
     /// Each watcher costs a message for every change. The limit applies per budget owner.
     private static final int WATCHERS_MAX = 64;
 
-    private final GroupAdministration group;
+    private final ClusterAdmin group;
     private final MembershipRequests changes;
     private final StoreRequests requests;
     private final Readiness readiness;

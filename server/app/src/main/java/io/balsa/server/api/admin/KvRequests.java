@@ -8,7 +8,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.etcd.SessionHeader;
-import io.balsa.server.service.store.WriteNumber;
+import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.History;
 import io.balsa.wire.v1.Put;
@@ -62,7 +62,7 @@ final class KvRequests {
         return wanted == 0 ? KvStore.HISTORY_MAX : (int) Math.min(wanted, KvStore.HISTORY_MAX);
     }
 
-    static @Nullable WriteNumber once(ExecuteRequest request) {
+    static @Nullable IdempotencyToken once(ExecuteRequest request) {
         return request.hasIdempotencyKey()
                 ? SessionHeader.number(request.getIdempotencyKey())
                 : null;

@@ -6,7 +6,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GetResult;
@@ -19,7 +19,7 @@ import java.util.List;
 final class KvResponses {
     private KvResponses() {}
 
-    static ExecuteResponse.Builder of(CommandCase command, StoreAnswer answer) {
+    static ExecuteResponse.Builder of(CommandCase command, StoreResult answer) {
         var result = answer.result();
         var response =
                 ExecuteResponse.newBuilder().setTerm(answer.term()).setRevision(result.revision());

@@ -6,7 +6,7 @@ import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
@@ -34,7 +34,7 @@ public record KvService(StoreRequests requests, V1Errors errors) {
         }
     }
 
-    private Request<StoreAnswer> request(ExecuteRequest request) {
+    private Request<StoreResult> request(ExecuteRequest request) {
         if (request.hasHistory()) {
             refuseOnce(request);
             var history = request.getHistory();

@@ -6,7 +6,7 @@ import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.v1.GrantLeaseRequest;
 import io.balsa.wire.v1.GrantLeaseResponse;
 import io.balsa.wire.v1.Lease;
@@ -63,7 +63,7 @@ public record LeaseService(Leases leases, V1Errors errors) {
         return LeaseStatusResponse.newBuilder().setLease(lease).build();
     }
 
-    private static List<Long> ttlMillis(StoreAnswer answer) {
+    private static List<Long> ttlMillis(StoreResult answer) {
         return ((LeaseResult) answer.result()).ttlMillis();
     }
 }

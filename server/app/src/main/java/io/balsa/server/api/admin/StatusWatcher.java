@@ -2,7 +2,7 @@ package io.balsa.server.api.admin;
 
 import io.balsa.raft.node.Subscription;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.membership.GroupAdministration;
+import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.wire.v1.MemberStatus;
 import io.grpc.StatusException;
 
@@ -28,7 +28,7 @@ final class StatusWatcher {
         this.onEnd = onEnd;
     }
 
-    void follow(GroupAdministration group, Supplier<MemberStatus> latest) {
+    void follow(ClusterAdmin group, Supplier<MemberStatus> latest) {
         client.onCancel(this::end);
         client.onReady(() -> catchUp(latest));
         show(latest);

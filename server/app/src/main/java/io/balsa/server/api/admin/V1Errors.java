@@ -82,7 +82,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case INVALID, TOO_LARGE -> Status.INVALID_ARGUMENT;
             case OUT_OF_RANGE -> Status.OUT_OF_RANGE;
             case UNKNOWN_MEMBER -> Status.NOT_FOUND;
-            case NOT_FOUND, CONFLICT, SESSION_LOST, ALREADY_FOUNDED, REFUSED ->
+            case NOT_FOUND, CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, REFUSED ->
                     Status.FAILED_PRECONDITION;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
@@ -102,7 +102,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
                     Reason.REASON_UNSPECIFIED; // The status code is sufficient.
             case TOO_LARGE -> Reason.REASON_TOO_LARGE;
             case SESSION_LOST -> Reason.REASON_SESSION_LOST;
-            case ALREADY_FOUNDED -> Reason.REASON_ALREADY_INITIALIZED;
+            case ALREADY_BOOTSTRAPPED -> Reason.REASON_ALREADY_INITIALIZED;
             case REFUSED -> Reason.REASON_CHANGE_REJECTED;
             case NO_LEADER -> noLeader();
             case NOT_LEADER -> Reason.REASON_NOT_LEADER;

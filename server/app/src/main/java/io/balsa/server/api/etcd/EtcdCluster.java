@@ -6,7 +6,7 @@ import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.api.binding.GrpcService;
-import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -88,7 +88,7 @@ public final class EtcdCluster {
     private Request<MemberAddResponse> memberAdd(MemberAddRequest request) throws StatusException {
         var address = address(request.getPeerURLsList());
         return changes.request(
-                        new GroupRequest.AddNewMember(address, !request.getIsLearner()).always())
+                        new ClusterChange.AddNewMember(address, !request.getIsLearner()).always())
                 .map(entry -> added(address, entry));
     }
 
@@ -107,7 +107,7 @@ public final class EtcdCluster {
 
     private Request<MemberRemoveResponse> memberRemove(MemberRemoveRequest request)
             throws StatusException {
-        return change(request.getID(), GroupRequest.Remove::new)
+        return change(request.getID(), ClusterChange.Remove::new)
                 .map(entry ->
                         MemberRemoveResponse.newBuilder()
                                 .setHeader(header())
@@ -117,7 +117,7 @@ public final class EtcdCluster {
 
     private Request<MemberPromoteResponse> memberPromote(MemberPromoteRequest request)
             throws StatusException {
-        return change(request.getID(), GroupRequest.Promote::new)
+        return change(request.getID(), ClusterChange.Promote::new)
                 .map(entry ->
                         MemberPromoteResponse.newBuilder()
                                 .setHeader(header())
@@ -128,17 +128,17 @@ public final class EtcdCluster {
     /// Changes a member that the cluster has now. In etcd it is an error to remove a member or to
     /// promote a learner again.
     private Request<MembershipEntry> change(
-            long number, Function<SortedSet<MemberId>, GroupRequest> change)
+            long number, Function<SortedSet<MemberId>, ClusterChange> change)
             throws StatusException {
         var id = id(number);
         var wanted = change.apply(new TreeSet<>(Set.of(id)));
-        var request = changes.request(new GroupRequest.Immediate(wanted).always());
+        var request = changes.request(new ClusterChange.Immediate(wanted).always());
         return request.doing(call -> {
             var membership = store.state().membership();
             if (!membership.members().contains(id)) {
                 throw EtcdErrors.MEMBER_NOT_FOUND.asException();
             }
-            if (wanted instanceof GroupRequest.Promote && membership.isVoter(id)) {
+            if (wanted instanceof ClusterChange.Promote && membership.isVoter(id)) {
                 throw MemberErrors.NOT_A_LEARNER.asException();
             }
             return request.action().execute(call);
@@ -149,7 +149,7 @@ public final class EtcdCluster {
             throws StatusException {
         var address = new TreeMap<MemberId, String>();
         address.put(id(request.getID()), address(request.getPeerURLsList()));
-        return changes.request(new GroupRequest.Move(address).always())
+        return changes.request(new ClusterChange.Move(address).always())
                 .map(entry ->
                         MemberUpdateResponse.newBuilder()
                                 .setHeader(header())

@@ -9,7 +9,7 @@ import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrantResponse;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -106,7 +106,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
         return response.build();
     }
 
-    private static long ttlMillis(StoreAnswer answer) {
+    private static long ttlMillis(StoreResult answer) {
         return ((LeaseResult) answer.result()).ttlMillis().getFirst();
     }
 

@@ -17,7 +17,7 @@ import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.backup.snapshot.KvHash;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
-import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.MembershipRequests;
@@ -292,7 +292,7 @@ public final class EtcdMaintenance {
             throw EtcdErrors.BAD_TRANSFEREE.asException();
         }
         var target = MemberId.of(request.getTargetID());
-        var transfer = changes.request(new GroupRequest.Transfer(target).always());
+        var transfer = changes.request(new ClusterChange.Transfer(target).always());
         return transfer.doing(
                         call -> {
                             var state = store.state();

@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;
 import io.balsa.wire.etcd.ResponseHeader;
@@ -29,20 +29,20 @@ final class RangeStream {
     /// Pieces are made larger or smaller until they have about so many bytes.
     private static final long PIECE_BYTES = 1 << 20;
 
-    private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads;
+    private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads;
     private final ResponseHeaders headers;
     private final ServerStream<RangeStreamResponse> client;
 
     // Guarded by this: the client may be ready, or leave, while a piece is read.
     private RangeQuery rest;
     private long pieceKeys = FIRST_KEYS;
-    private @Nullable StoreAnswer first;
+    private @Nullable StoreResult first;
     private boolean isReading;
     private boolean isOver;
 
     /// @param query in the order of the keys, and without a filter
     RangeStream(
-            BiFunction<RangeQuery, Consistency, CompletableFuture<StoreAnswer>> reads,
+            BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads,
             ResponseHeaders headers,
             RangeQuery query,
             ServerStream<RangeStreamResponse> client) {
@@ -105,7 +105,7 @@ final class RangeStream {
         }
     }
 
-    private synchronized void send(StoreAnswer answer) {
+    private synchronized void send(StoreResult answer) {
         isReading = false;
         if (isOver) {
             return;
@@ -126,7 +126,7 @@ final class RangeStream {
         }
     }
 
-    private RangeResponse last(StoreAnswer first, RangeResult piece) {
+    private RangeResponse last(StoreResult first, RangeResult piece) {
         var begun = (RangeResult) first.result();
         return EtcdResponses.range(
                 headers.of(first.term(), begun.revision()),

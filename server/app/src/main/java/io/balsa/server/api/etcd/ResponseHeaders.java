@@ -1,7 +1,7 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.ResponseHeader;
 
 /// Creates the header of every answer.
@@ -10,7 +10,7 @@ import io.balsa.wire.etcd.ResponseHeader;
 /// @param member the id of this member
 public record ResponseHeaders(long cluster, MemberId member) {
     /// The header of a response of the store.
-    ResponseHeader of(StoreAnswer answer) {
+    ResponseHeader of(StoreResult answer) {
         return of(answer.term(), answer.result().revision());
     }
 

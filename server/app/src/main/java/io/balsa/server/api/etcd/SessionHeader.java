@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.server.service.codec.ByteStrings;
-import io.balsa.server.service.store.WriteNumber;
+import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.wire.v1.IdempotencyKey;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -23,7 +23,7 @@ public final class SessionHeader {
     private SessionHeader() {}
 
     /// The number of a write; null if it has none.
-    static @Nullable WriteNumber number(Metadata headers) throws StatusException {
+    static @Nullable IdempotencyToken number(Metadata headers) throws StatusException {
         var once = headers.get(HEADER);
         try {
             return once == null
@@ -38,7 +38,7 @@ public final class SessionHeader {
         }
     }
 
-    public static WriteNumber number(IdempotencyKey once) {
+    public static IdempotencyToken number(IdempotencyKey once) {
         var serial =
                 new SessionSerial(
                         ByteStrings.bytes(once.getClientId()),
@@ -46,6 +46,6 @@ public final class SessionHeader {
                         once.getOpens(),
                         once.getAcknowledgedBelow(),
                         once.getSeenRevision());
-        return new WriteNumber(serial, once.getFirstAttempt());
+        return new IdempotencyToken(serial, once.getFirstAttempt());
     }
 }

@@ -34,7 +34,7 @@ public final class ScheduledBackups {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Schedule schedule;
-    private final BackupFolder folder;
+    private final BackupDirectory folder;
     private final ReplicatedStore store;
     private final long cluster;
     private final SortSpace sorting;
@@ -52,7 +52,7 @@ public final class ScheduledBackups {
     private ScheduledBackups(
             Schedule schedule, ReplicatedStore store, long cluster, SortSpace sorting) {
         this.schedule = schedule;
-        this.folder = new BackupFolder(schedule.folder, store.state().member().value());
+        this.folder = new BackupDirectory(schedule.folder, store.state().member().value());
         this.store = store;
         this.cluster = cluster;
         this.sorting = sorting;

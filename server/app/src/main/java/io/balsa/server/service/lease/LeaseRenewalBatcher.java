@@ -12,7 +12,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class LeaseRenewalBatcher {
     private int gatheredLeases;
 
     private record Renewal(
-            Principal principal, List<Long> ids, CompletableFuture<StoreAnswer> result) {}
+            Principal principal, List<Long> ids, CompletableFuture<StoreResult> result) {}
 
     /// The result of the read.
     ///
@@ -57,7 +57,7 @@ final class LeaseRenewalBatcher {
     }
 
     /// Completes with a [LeaseResult] for these leases.
-    CompletableFuture<StoreAnswer> renew(Principal principal, List<Long> ids) {
+    CompletableFuture<StoreResult> renew(Principal principal, List<Long> ids) {
         var renewal = new Renewal(principal, ids, new CompletableFuture<>());
         boolean isFirst;
         List<Renewal> full;
@@ -119,16 +119,16 @@ final class LeaseRenewalBatcher {
         return new Checked(replica.revision(), problems, List.copyOf(existing));
     }
 
-    private CompletableFuture<StoreAnswer> record(Checked checked) {
+    private CompletableFuture<StoreResult> record(Checked checked) {
         if (checked.existing.isEmpty()) {
             var now = new EntryId(store.state().term(), 0);
             return completedFuture(
-                    new StoreAnswer(now, new LeaseResult(checked.revision, List.of())));
+                    new StoreResult(now, new LeaseResult(checked.revision, List.of())));
         }
         return store.executeAsCluster(new RenewLeases(checked.existing));
     }
 
-    private static void respond(List<Renewal> batch, Checked checked, StoreAnswer answer) {
+    private static void respond(List<Renewal> batch, Checked checked, StoreResult answer) {
         var renewed = (LeaseResult) answer.result();
         var ttlMillis = new HashMap<Long, Long>();
         for (var i = 0; i < checked.existing.size(); i++) {
@@ -142,7 +142,7 @@ final class LeaseRenewalBatcher {
             } else {
                 var own = renewal.ids.stream().map(id -> ttlMillis.getOrDefault(id, 0L)).toList();
                 renewal.result.complete(
-                        new StoreAnswer(answer.at(), new LeaseResult(renewed.revision(), own)));
+                        new StoreResult(answer.at(), new LeaseResult(renewed.revision(), own)));
             }
         }
     }

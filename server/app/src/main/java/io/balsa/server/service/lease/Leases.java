@@ -25,7 +25,7 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +129,7 @@ public final class Leases {
     /// Creates a lease. The result is the granted TTL, as a [LeaseResult].
     ///
     /// @param id not 0; see [#newId]
-    public Request<StoreAnswer> grant(long id, long ttlMillis) {
+    public Request<StoreResult> grant(long id, long ttlMillis) {
         if (ttlMillis > TTL_MILLIS_MAX) {
             return Request.invalid(RequestFailure.of(Problem.LEASE_TTL_TOO_LARGE));
         }
@@ -162,7 +162,7 @@ public final class Leases {
     }
 
     /// Deletes a lease with its keys.
-    public Request<StoreAnswer> revoke(long id) {
+    public Request<StoreResult> revoke(long id) {
         if (id == 0) {
             return Request.invalid(RequestFailure.of(Problem.LEASE_NOT_FOUND));
         }
@@ -175,7 +175,7 @@ public final class Leases {
 
     /// A lease with very many keys is revoked in several steps. The leader takes these steps too,
     /// so the lease may be gone before the next one.
-    private CompletableFuture<StoreAnswer> finish(Caller caller, long id, StoreAnswer last) {
+    private CompletableFuture<StoreResult> finish(Caller caller, long id, StoreResult last) {
         if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
             return completedFuture(last);
         }
@@ -185,14 +185,14 @@ public final class Leases {
                         RequestFailure.problem(failure) == Problem.LEASE_NOT_FOUND
                                 ? store.ask(KvStore::revision, Consistency.LOCAL)
                                         .thenApply(revision ->
-                                                new StoreAnswer(
+                                                new StoreResult(
                                                         last.at(),
                                                         new LeaseResult(revision, List.of(0L))))
                                 : failedFuture(RequestFailure.afterWrite(failure)));
     }
 
     /// The lease is already revoked, so this retries for a long time before it reports an error.
-    private CompletableFuture<StoreAnswer> nextStep(Caller caller, long id, int tries) {
+    private CompletableFuture<StoreResult> nextStep(Caller caller, long id, int tries) {
         return store.execute(caller, new RevokeLease(id))
                 .exceptionallyComposeAsync(
                         failure ->
@@ -206,7 +206,7 @@ public final class Leases {
 
     /// Gives leases their full TTL again. The result is a [LeaseResult] with the TTL of each, or 0
     /// for one that does not exist.
-    public Request<StoreAnswer> renew(List<Long> ids) {
+    public Request<StoreResult> renew(List<Long> ids) {
         return Request.of(call -> renewals.renew(call.principal(), ids))
                 .costing(Work.RENEWAL, Math.max(1, ids.size()))
                 .loggedAs(

@@ -23,7 +23,7 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ public final class ClientElections {
     ///
     /// @param key of the [LockHolder]
     /// @param createRevision of the [LockHolder]
-    public Request<StoreAnswer> proclaim(Bytes key, long createRevision, Bytes value) {
+    public Request<StoreResult> proclaim(Bytes key, long createRevision, Bytes value) {
         return change(key, createRevision, new Put(key, value, null, false))
                 .map(answer -> {
                     if (answer.result() instanceof TxnResult(_, var succeeded, _) && !succeeded) {
@@ -73,11 +73,11 @@ public final class ClientElections {
     ///
     /// @param key of the [LockHolder]
     /// @param createRevision of the [LockHolder]
-    public Request<StoreAnswer> resign(Bytes key, long createRevision) {
+    public Request<StoreResult> resign(Bytes key, long createRevision) {
         return change(key, createRevision, new DeleteRange(KeyRange.of(key), false));
     }
 
-    private Request<StoreAnswer> change(Bytes key, long createRevision, Operation operation) {
+    private Request<StoreResult> change(Bytes key, long createRevision, Operation operation) {
         var isSame =
                 new OfNumber(
                         KeyRange.of(key),
@@ -115,7 +115,7 @@ public final class ClientElections {
     }
 
     /// Reads the first key of a queue.
-    Request<StoreAnswer> first(Bytes queue) {
+    Request<StoreResult> first(Bytes queue) {
         var query =
                 RangeQuery.of(KeyRange.prefix(queue))
                         .sorted(SortBy.CREATE_REVISION, Order.ASCENDING)
@@ -124,7 +124,7 @@ public final class ClientElections {
     }
 
     /// The leader according to [#first]; null if there is none.
-    static @Nullable Leader leader(StoreAnswer answer) {
+    static @Nullable Leader leader(StoreResult answer) {
         var first = ((RangeResult) answer.result()).keyValues();
         return first.isEmpty()
                 ? null

@@ -7,7 +7,7 @@ import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchClient;
 import io.balsa.server.service.watch.WatchOptions;
@@ -98,7 +98,7 @@ public final class ElectionObservation implements WatchClient {
                         });
     }
 
-    private void onRead(StoreAnswer answer) {
+    private void onRead(StoreResult answer) {
         var leader = ClientElections.leader(answer);
         hasLeader = leader != null;
         if (leader != null) {

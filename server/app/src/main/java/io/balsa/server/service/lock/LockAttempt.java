@@ -23,7 +23,7 @@ import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +182,7 @@ public final class LockAttempt {
                 });
     }
 
-    private void succeed(StoreAnswer answer) {
+    private void succeed(StoreResult answer) {
         var revision = answer.result().revision();
         locks.removeWaiting(this);
         holder.complete(new LockHolder(answer.term(), revision, key, createRevision, lease));
@@ -265,7 +265,7 @@ public final class LockAttempt {
     }
 
     /// Continues with the result, or fails the attempt.
-    private void then(CompletableFuture<StoreAnswer> question, Consumer<StoreAnswer> next) {
+    private void then(CompletableFuture<StoreResult> question, Consumer<StoreResult> next) {
         var _ =
                 question.whenComplete((answer, failure) -> {
                     if (failure != null) {

@@ -21,7 +21,7 @@ import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
 
 import java.util.List;
@@ -110,7 +110,7 @@ public final class Locks {
     /// Releases a lock.
     ///
     /// @param key of the [LockHolder]
-    public Request<StoreAnswer> release(Bytes key) {
+    public Request<StoreResult> release(Bytes key) {
         return requests.write(new DeleteRange(KeyRange.of(key), false), null);
     }
 
@@ -139,7 +139,7 @@ public final class Locks {
     }
 
     /// Retries until it succeeds or fails permanently.
-    private void repeat(Supplier<CompletableFuture<StoreAnswer>> attempt, int keyBytes) {
+    private void repeat(Supplier<CompletableFuture<StoreResult>> attempt, int keyBytes) {
         var bytes = ATTEMPT_BYTES + keyBytes;
         var _ =
                 attempt.get()
@@ -159,7 +159,7 @@ public final class Locks {
 
     /// Reads a queue. If the member is overloaded, the client keeps its place and the read is
     /// retried.
-    CompletableFuture<StoreAnswer> readInTurn(
+    CompletableFuture<StoreResult> readInTurn(
             Call call, RangeQuery query, Consistency consistency) {
         return call.run(requests.read(query, consistency))
                 .exceptionallyCompose(failure ->

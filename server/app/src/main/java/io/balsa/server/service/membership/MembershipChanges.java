@@ -3,14 +3,14 @@ package io.balsa.server.service.membership;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange;
-import io.balsa.server.service.membership.GroupRequest.AddLearner;
-import io.balsa.server.service.membership.GroupRequest.AddNewMember;
-import io.balsa.server.service.membership.GroupRequest.Immediate;
-import io.balsa.server.service.membership.GroupRequest.Move;
-import io.balsa.server.service.membership.GroupRequest.Promote;
-import io.balsa.server.service.membership.GroupRequest.Remove;
-import io.balsa.server.service.membership.GroupRequest.ReplaceVoters;
-import io.balsa.server.service.membership.GroupRequest.Transfer;
+import io.balsa.server.service.membership.ClusterChange.AddLearner;
+import io.balsa.server.service.membership.ClusterChange.AddNewMember;
+import io.balsa.server.service.membership.ClusterChange.Immediate;
+import io.balsa.server.service.membership.ClusterChange.Move;
+import io.balsa.server.service.membership.ClusterChange.Promote;
+import io.balsa.server.service.membership.ClusterChange.Remove;
+import io.balsa.server.service.membership.ClusterChange.ReplaceVoters;
+import io.balsa.server.service.membership.ClusterChange.Transfer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -27,7 +27,7 @@ final class MembershipChanges {
     private MembershipChanges() {}
 
     /// @throws RequestFailure if the request is invalid
-    static MembershipChange of(GroupRequest request, Membership membership) throws RequestFailure {
+    static MembershipChange of(ClusterChange request, Membership membership) throws RequestFailure {
         return switch (request) {
             case AddLearner learner -> learner(learner, membership);
             case AddNewMember(var address, var autoPromote) ->

@@ -1,6 +1,6 @@
 /// Cluster administration: bootstrapping, membership changes and leadership transfer.
 ///
-/// Start with [GroupAdministration], which executes a [GroupRequest].
+/// Start with [ClusterAdmin], which executes a [ClusterChange].
 @NullMarked
 package io.balsa.server.service.membership;
 

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.server.service.membership.GroupAdministration;
-import io.balsa.server.service.membership.GroupRequest;
+import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 /// @param hasListened completes once the peers of any cluster that this member belongs to have had
 ///   time to contact it after startup
 public record MembershipRequests(
-        GroupAdministration group, boolean isJoining, CompletableFuture<?> hasListened) {
+        ClusterAdmin group, boolean isJoining, CompletableFuture<?> hasListened) {
 
     /// The result is the new membership.
-    public Request<MembershipEntry> request(GroupRequest.Conditional change) {
+    public Request<MembershipEntry> request(ClusterChange.Conditional change) {
         return Request.of(call -> group.ask(change, call::isCancelled))
                 .loggedAs(AuditEvent.change("change the cluster:", change.request()));
     }
@@ -62,6 +62,6 @@ public record MembershipRequests(
     }
 
     private static RequestFailure exists(String message) {
-        return RequestFailure.refused(FailureCategory.ALREADY_FOUNDED, message);
+        return RequestFailure.refused(FailureCategory.ALREADY_BOOTSTRAPPED, message);
     }
 }

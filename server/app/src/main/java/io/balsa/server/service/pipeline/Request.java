@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,10 +73,10 @@ public record Request<T>(
         return new Request<>(requirement, work, units, event, other);
     }
 
-    /// Encodes the result. A large [StoreAnswer] is encoded on a worker; any other result must be
+    /// Encodes the result. A large [StoreResult] is encoded on a worker; any other result must be
     /// cheap to encode.
     public <R> Request<R> map(Encoder<? super T, R> encoder) {
-        return map(encoder, result -> !(result instanceof StoreAnswer answer) || answer.isSmall());
+        return map(encoder, result -> !(result instanceof StoreResult answer) || answer.isSmall());
     }
 
     /// Encodes the result on a worker.

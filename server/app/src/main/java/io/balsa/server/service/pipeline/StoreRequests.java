@@ -17,11 +17,11 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.Requirement;
+import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
-import io.balsa.server.service.store.StoreAnswer;
-import io.balsa.server.service.store.WriteNumber;
+import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public record StoreRequests(
     private static final int FEW_KEYS = 16;
 
     /// A range query or a read-only transaction.
-    public Request<StoreAnswer> read(Operation query, Consistency consistency) {
+    public Request<StoreResult> read(Operation query, Consistency consistency) {
         var problem = validation.problem(query);
         if (problem.isPresent()) {
             return invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query));
@@ -51,7 +51,7 @@ public record StoreRequests(
     }
 
     /// The changes of a key since the last compaction.
-    public Request<StoreAnswer> history(Bytes key, int changesMax, Consistency consistency) {
+    public Request<StoreResult> history(Bytes key, int changesMax, Consistency consistency) {
         var query = RangeQuery.of(KeyRange.of(key));
         var problem = validation.problem(query);
         return problem.isPresent()
@@ -66,20 +66,20 @@ public record StoreRequests(
     /// An operation that may write.
     ///
     /// @param number makes it idempotent, or null
-    public Request<StoreAnswer> write(Operation operation, @Nullable WriteNumber number) {
+    public Request<StoreResult> write(Operation operation, @Nullable IdempotencyToken number) {
         var serial = number == null ? null : number.serial();
         return write(operation, serial, call -> store.write(call, operation, number));
     }
 
     /// See [ReplicatedStore#writeIdempotent].
-    public Request<StoreAnswer> writeIdempotent(Operation.Txn txn) {
+    public Request<StoreResult> writeIdempotent(Operation.Txn txn) {
         return write(txn, null, call -> store.writeIdempotent(call, txn));
     }
 
-    private Request<StoreAnswer> write(
+    private Request<StoreResult> write(
             Operation operation,
             @Nullable SessionSerial serial,
-            Request.Action<StoreAnswer> action) {
+            Request.Action<StoreResult> action) {
         var access = operation instanceof Operation.DeleteRange ? Access.DELETE : Access.WRITE;
         var problem = validation.problem(operation, serial);
         if (problem.isPresent()) {
@@ -95,8 +95,8 @@ public record StoreRequests(
                         Work.RANGE, Work.rangeUnits(bytes, CommandRules.parts(operation)));
     }
 
-    private Request<StoreAnswer> request(
-            Operation operation, Access access, Request.Action<StoreAnswer> action) {
+    private Request<StoreResult> request(
+            Operation operation, Access access, Request.Action<StoreResult> action) {
         return new Request<>(
                 Requirement.toExecute(operation),
                 null,
@@ -110,7 +110,7 @@ public record StoreRequests(
 
     /// Does not retain the operation, which may be huge. If it is too large, the error names the
     /// limit.
-    private Request<StoreAnswer> invalid(
+    private Request<StoreResult> invalid(
             Access access, Problem problem, Supplier<Optional<SizeViolation>> size) {
         var violation =
                 problem == Problem.REQUEST_TOO_LARGE ? size.get() : Optional.<SizeViolation>empty();
@@ -144,7 +144,7 @@ public record StoreRequests(
     }
 
     /// A command other than a key-value operation. It uses the budget of its endpoint.
-    public Request<StoreAnswer> command(Command command) {
+    public Request<StoreResult> command(Command command) {
         return Request.of(call -> store.execute(call, command))
                 .requiring((authorization, principal) -> authorization.check(principal, command))
                 .loggedAs(AuditEvent.of(command));
@@ -153,7 +153,7 @@ public record StoreRequests(
     /// Makes `revision` the first one that can be read.
     ///
     /// @param untilFree complete only once this member has freed the memory of earlier revisions
-    public Request<StoreAnswer> compact(long revision, boolean untilFree) {
+    public Request<StoreResult> compact(long revision, boolean untilFree) {
         var compaction = command(new Command.Compact(revision)).costing(Work.ADMINISTRATION, 1);
         return compaction.doing(call ->
                 compaction

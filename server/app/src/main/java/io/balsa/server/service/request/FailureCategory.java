@@ -25,7 +25,7 @@ public enum FailureCategory {
     /// The cluster has no such member, or the member does not have the required role.
     UNKNOWN_MEMBER,
     /// The cluster already exists.
-    ALREADY_FOUNDED,
+    ALREADY_BOOTSTRAPPED,
     /// The current membership does not allow the change.
     REFUSED,
     /// No leader is known, or none was found in time.

@@ -129,7 +129,7 @@ public final class RequestFailure extends Exception {
             case ChangeRejection.NotReady _ -> FailureCategory.NO_LEADER;
             case ChangeRejection.LeadershipLost _ -> FailureCategory.LEADER_CHANGED;
             case ChangeRejection.TooManyNoOpChanges _ -> FailureCategory.OVERLOADED;
-            case ChangeRejection.GroupExists _ -> FailureCategory.ALREADY_FOUNDED;
+            case ChangeRejection.GroupExists _ -> FailureCategory.ALREADY_BOOTSTRAPPED;
             case ChangeRejection.NotAnInitialVoter _ -> FailureCategory.INVALID;
             case ChangeRejection.UnknownMember _ -> FailureCategory.UNKNOWN_MEMBER;
             case ChangeRejection.InProgress _,

@@ -46,10 +46,10 @@ public final class DeletionLimit {
     }
 
     /// Calls `write` if there is space for what the command may delete or overwrite.
-    CompletableFuture<StoreAnswer> ifWithin(
+    CompletableFuture<StoreResult> ifWithin(
             ReplicatedStore store,
             Command command,
-            Supplier<CompletableFuture<StoreAnswer>> write) {
+            Supplier<CompletableFuture<StoreResult>> write) {
         if (bytesMax == Long.MAX_VALUE) {
             return write.get();
         }
@@ -107,10 +107,10 @@ public final class DeletionLimit {
     /// The size in bytes of the key-values to delete, and of the history.
     private record Sizes(long deleted, long history) {}
 
-    private CompletableFuture<StoreAnswer> measure(
+    private CompletableFuture<StoreResult> measure(
             ReplicatedStore store,
             ToLongFunction<KvStore> deleted,
-            Supplier<CompletableFuture<StoreAnswer>> write) {
+            Supplier<CompletableFuture<StoreResult>> write) {
         return store.ask(
                         replica -> new Sizes(deleted.applyAsLong(replica), replica.historyBytes()),
                         Consistency.LINEARIZABLE)
@@ -118,8 +118,8 @@ public final class DeletionLimit {
                         sizes -> sizes.deleted <= SMALL_BYTES ? write.get() : admit(sizes, write));
     }
 
-    private CompletableFuture<StoreAnswer> admit(
-            Sizes sizes, Supplier<CompletableFuture<StoreAnswer>> write) {
+    private CompletableFuture<StoreResult> admit(
+            Sizes sizes, Supplier<CompletableFuture<StoreResult>> write) {
         if (sizes.deleted > bytesMax) {
             return CompletableFuture.failedFuture(
                     RequestFailure.invalid(

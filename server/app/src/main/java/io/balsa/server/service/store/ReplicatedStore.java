@@ -94,8 +94,8 @@ public final class ReplicatedStore {
     /// Executes an operation. Completes when it is durable on a quorum and applied locally.
     ///
     /// @param number makes the write idempotent, or null
-    public CompletableFuture<StoreAnswer> write(
-            Caller caller, Operation operation, @Nullable WriteNumber number) {
+    public CompletableFuture<StoreResult> write(
+            Caller caller, Operation operation, @Nullable IdempotencyToken number) {
         if (number == null) {
             return submit(caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
         }
@@ -105,38 +105,38 @@ public final class ReplicatedStore {
 
     /// Like [#write], for a transaction whose compares are false once it has been applied. It is
     /// retried when the leader is lost, so the response may be that of the second attempt.
-    public CompletableFuture<StoreAnswer> writeIdempotent(Caller caller, Operation.Txn txn) {
+    public CompletableFuture<StoreResult> writeIdempotent(Caller caller, Operation.Txn txn) {
         return submit(
                 caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
     }
 
     /// Executes a command other than a key-value operation.
-    public CompletableFuture<StoreAnswer> execute(Caller caller, Command command) {
+    public CompletableFuture<StoreResult> execute(Caller caller, Command command) {
         return submit(caller, command, Kind.WRITE, false);
     }
 
-    private CompletableFuture<StoreAnswer> submit(
+    private CompletableFuture<StoreResult> submit(
             Caller caller, Command command, Kind kind, boolean isRetry) {
         var trace = command instanceof Execute ? options.tracer.begin() : null;
         var plain = CommandFormat.encode(new OnBehalfOf(caller.principal(), command));
         var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
         Supplier<CompletableFuture<Applied<LazyResult>>> attempt =
                 () -> unlessCancelled(caller, () -> propose(bytes));
-        Supplier<CompletableFuture<StoreAnswer>> write =
+        Supplier<CompletableFuture<StoreResult>> write =
                 () ->
                         retry(
                                 attempt,
                                 (applied, response) -> deliver(caller, applied, response),
                                 kind);
         var response =
-                new EarlyRefusal(this, caller, command, isRetry)
+                new PreProposalCheck(this, caller, command, isRetry)
                         .check()
                         .thenCompose(_ -> options.deletions.ifWithin(this, command, write));
         return trace == null ? response : response.whenComplete((_, failure) -> trace.end(failure));
     }
 
     private static void deliver(
-            Caller caller, Applied<LazyResult> applied, CompletableFuture<StoreAnswer> response) {
+            Caller caller, Applied<LazyResult> applied, CompletableFuture<StoreResult> response) {
         if (applied.result() instanceof KvResult ready) {
             complete(response, applied.id(), ready);
             return;
@@ -153,7 +153,7 @@ public final class ReplicatedStore {
     }
 
     /// Executes a range query or a read-only transaction.
-    public CompletableFuture<StoreAnswer> read(
+    public CompletableFuture<StoreResult> read(
             Caller caller, Operation query, Consistency consistency) {
         var question =
                 permitted(
@@ -184,7 +184,7 @@ public final class ReplicatedStore {
     private void readOnWorker(
             Caller caller,
             Function<KvStore, LazyResult> question,
-            CompletableFuture<StoreAnswer> response) {
+            CompletableFuture<StoreResult> response) {
         var _ =
                 caller.compute(() -> ask(question, Consistency.LOCAL).join().result())
                         .whenComplete((result, failure) -> {
@@ -207,7 +207,7 @@ public final class ReplicatedStore {
     }
 
     /// The changes of a key since the last compaction: see [KvStore#history].
-    public CompletableFuture<StoreAnswer> history(
+    public CompletableFuture<StoreResult> history(
             Caller caller, Bytes key, int changesMax, Consistency consistency) {
         return query(
                         caller,
@@ -215,7 +215,7 @@ public final class ReplicatedStore {
                         replica -> replica.history(key, changesMax, options.limits),
                         consistency)
                 .thenCompose(result -> {
-                    var response = new CompletableFuture<StoreAnswer>();
+                    var response = new CompletableFuture<StoreResult>();
                     complete(response, now(), result);
                     return response;
                 });
@@ -261,7 +261,7 @@ public final class ReplicatedStore {
     // ---- For the member itself ----
 
     /// Executes a command as the cluster principal.
-    public CompletableFuture<StoreAnswer> executeAsCluster(Command command) {
+    public CompletableFuture<StoreResult> executeAsCluster(Command command) {
         var bytes = CommandFormat.encode(new OnBehalfOf(Principal.CLUSTER, command));
         // Lease renewals are idempotent.
         var kind = command instanceof RenewLeases ? Kind.DEDUPLICATED_WRITE : Kind.WRITE;
@@ -272,12 +272,12 @@ public final class ReplicatedStore {
     }
 
     /// Executes a command that is only valid under the leader of `term`. It is not retried.
-    public CompletableFuture<StoreAnswer> executeInTerm(Command command, long term) {
-        Supplier<CompletableFuture<StoreAnswer>> write =
+    public CompletableFuture<StoreResult> executeInTerm(Command command, long term) {
+        Supplier<CompletableFuture<StoreResult>> write =
                 () ->
                         node.propose(CommandFormat.encode(command), UNCOPIED.inTerm(term))
                                 .thenApply(
-                                        done -> new StoreAnswer(done.id(), done.result().result()));
+                                        done -> new StoreResult(done.id(), done.result().result()));
         return options.deletions.ifWithin(this, command, write);
     }
 
@@ -373,11 +373,11 @@ public final class ReplicatedStore {
     }
 
     private static void complete(
-            CompletableFuture<StoreAnswer> response, EntryId at, KvResult result) {
+            CompletableFuture<StoreResult> response, EntryId at, KvResult result) {
         if (result instanceof Rejected(_, var problem)) {
             response.completeExceptionally(RequestFailure.of(problem));
         } else {
-            response.complete(new StoreAnswer(at, result));
+            response.complete(new StoreResult(at, result));
         }
     }
 

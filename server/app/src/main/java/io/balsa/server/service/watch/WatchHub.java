@@ -116,7 +116,7 @@ public final class WatchHub implements AutoCloseable {
         this.queue = new OwnerQueue(price, owner -> budget.hasOthersThan(owner.principal));
         this.idle = new IdleOwners(log, owner -> queue.add(owner, clock.getAsLong()));
         this.encodings = new EncodingCache(encoder);
-        this.schedule = new ProgressSchedule(limits.silenceNanosMax());
+        this.schedule = new ProgressSchedule(limits.progressIntervalNanos());
         this.thread = Thread.ofPlatform().daemon().name("watches").unstarted(this::run);
     }
 

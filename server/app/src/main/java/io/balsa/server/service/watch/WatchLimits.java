@@ -11,10 +11,13 @@ import java.util.concurrent.TimeUnit;
 /// @param connectionWatchesMax the maximum number of watches per connection
 /// @param responseBytesMax the approximate maximum size of a response. A watch is cancelled if its
 ///   events for one revision exceed it
-/// @param silenceNanosMax the interval between progress notifications, for watches that request
-///   them
+/// @param progressIntervalNanos the interval between progress notifications, for watches that
+///   request them
 public record WatchLimits(
-        long heapBytesMax, int connectionWatchesMax, long responseBytesMax, long silenceNanosMax) {
+        long heapBytesMax,
+        int connectionWatchesMax,
+        long responseBytesMax,
+        long progressIntervalNanos) {
     public static final int HEAP_PERCENT = 10;
 
     /// The progress interval is etcd's default.

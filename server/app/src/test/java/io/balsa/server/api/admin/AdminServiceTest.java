@@ -46,7 +46,7 @@ class AdminServiceTest {
 
     @Test
     void growsAndShrinksAGroup() throws Exception {
-        var servers = members.threeOfNoGroup();
+        var servers = members.threeUnbootstrapped();
         var first = admin(servers.getFirst());
         assertThat(status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
 

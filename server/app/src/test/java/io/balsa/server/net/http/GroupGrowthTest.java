@@ -22,7 +22,7 @@ class GroupGrowthTest {
 
     @Test
     void growsThroughTheRoutesOfOpenraftInTheirOlderForm() throws Exception {
-        var servers = members.threeOfNoGroup();
+        var servers = members.threeUnbootstrapped();
         var first = servers.getFirst();
 
         assertThat(http.post(first, "/init", "")).isEqualTo("200 {\"Ok\":null}");
@@ -49,7 +49,7 @@ class GroupGrowthTest {
 
     @Test
     void growsThroughTheRoutesOfOpenraftInTheirNewerForm() throws Exception {
-        var servers = members.threeOfNoGroup();
+        var servers = members.threeUnbootstrapped();
         var first = servers.getFirst();
         var self =
                 "[[1,{'raft_addr':'%s','data':'%s'}]]"
@@ -69,7 +69,7 @@ class GroupGrowthTest {
 
     @Test
     void growsThroughTheRoutesOfTheFailoverScenario() throws Exception {
-        var servers = members.threeOfNoGroup();
+        var servers = members.threeUnbootstrapped();
         var first = servers.getFirst();
 
         assertThat(http.post(first, "/admin/init", "{}")).isEqualTo("200 {\"Ok\":null}");

@@ -111,7 +111,7 @@ class ScheduledBackupsTest {
 
     @Test
     void leavesNothingOfABackupThatFails() throws IOException {
-        var backups = new BackupFolder(folder.resolve("new"), 7);
+        var backups = new BackupDirectory(folder.resolve("new"), 7);
         assertThat(backups.newest()).isNull();
         backups.save(TEN, out -> out.write("whole".getBytes(UTF_8)));
 
@@ -133,8 +133,8 @@ class ScheduledBackupsTest {
 
     @Test
     void countsOnlyBackupsOfThisMember() throws IOException {
-        var one = new BackupFolder(folder, 1);
-        var eleven = new BackupFolder(folder, 11);
+        var one = new BackupDirectory(folder, 1);
+        var eleven = new BackupDirectory(folder, 11);
         one.save(TEN, out -> {});
         eleven.save(TEN.plusSeconds(60), out -> {});
         one.keep(0);

@@ -180,7 +180,7 @@ class ServerMetricsTest {
 
     @Test
     void followsElectionsAndReplication() throws Exception {
-        var servers = members.threeOfNoGroup();
+        var servers = members.threeUnbootstrapped();
         var first = servers.getFirst();
         http.post(first, "/init", "");
         http.post(first, "/kv/a", "1");

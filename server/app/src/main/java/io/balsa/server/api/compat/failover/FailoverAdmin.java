@@ -7,8 +7,8 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
-import io.balsa.server.service.membership.GroupRequest;
-import io.balsa.server.service.membership.GroupRequest.AddLearner;
+import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterChange.AddLearner;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Request;
 
@@ -42,7 +42,7 @@ record FailoverAdmin(MembershipRequests changes, LocalMember self) {
         var voters = MemberIds.voters(fields.node("voters"));
         var retain = fields.flag("retain", false);
         fields.finish();
-        return changes.request(new GroupRequest.ReplaceVoters(voters, retain).always())
+        return changes.request(new ClusterChange.ReplaceVoters(voters, retain).always())
                 .map(FailoverAdmin::done);
     }
 

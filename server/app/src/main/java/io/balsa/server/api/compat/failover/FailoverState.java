@@ -20,7 +20,7 @@ import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.Caller;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +40,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
                         store.ask(
                                 kv -> first(kv, mayReadAll(kv, call) ? PAIRS_MAX : 0),
                                 Consistency.LOCAL))
-                .map(this::form, range -> new StoreAnswer(EntryId.NONE, range).isSmall());
+                .map(this::form, range -> new StoreResult(EntryId.NONE, range).isSmall());
     }
 
     /// The route is public, so the pipeline has not waited for this member to catch up.

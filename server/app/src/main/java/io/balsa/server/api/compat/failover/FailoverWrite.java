@@ -12,7 +12,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.WriteNumber;
+import io.balsa.server.service.store.IdempotencyToken;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
         var put = new Operation.Put(key, fields.bytes("value"), true);
         var once = once(fields);
         fields.finish();
-        return requests.write(put, once == null ? null : new WriteNumber(once, false))
+        return requests.write(put, once == null ? null : new IdempotencyToken(once, false))
                 .map(answer -> form(answer.result()));
     }
 

@@ -12,8 +12,8 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.MemberIds;
-import io.balsa.server.service.membership.GroupRequest;
-import io.balsa.server.service.membership.GroupRequest.AddLearner;
+import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.ClusterChange.AddLearner;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Request;
 
@@ -61,14 +61,14 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
         return changes.request(learner.always()).map(this::done);
     }
 
-    private static GroupRequest older(JsonNode body) throws BadRequest {
+    private static ClusterChange older(JsonNode body) throws BadRequest {
         if (body.size() < 2 || body.size() > 3) {
             throw new BadRequest("a learner is written as [2,\"host:port\"]");
         }
         return learner(MemberIds.of(body.get(0)), address(body.get(body.size() - 1)));
     }
 
-    private static GroupRequest newer(JsonNode body) throws BadRequest {
+    private static ClusterChange newer(JsonNode body) throws BadRequest {
         if (!(body instanceof ObjectNode object)) {
             throw new BadRequest(
                     "a learner is written as [2,\"host:port\"] or"
@@ -84,7 +84,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
         return learner(member, address);
     }
 
-    private static GroupRequest learner(MemberId member, String address) {
+    private static ClusterChange learner(MemberId member, String address) {
         return new AddLearner(member, address, false, AddLearner.PATIENCE_NANOS);
     }
 
@@ -109,7 +109,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
                 .map(this::done);
     }
 
-    private static GroupRequest.Conditional retaining(JsonNode body) throws BadRequest {
+    private static ClusterChange.Conditional retaining(JsonNode body) throws BadRequest {
         var fields = new JsonFields((ObjectNode) body);
         var members = fields.node("members");
         var retain = fields.flag("retain", false);
@@ -117,9 +117,9 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
         return replacing(members, retain);
     }
 
-    private static GroupRequest.Conditional replacing(JsonNode ids, boolean retain)
+    private static ClusterChange.Conditional replacing(JsonNode ids, boolean retain)
             throws BadRequest {
-        return new GroupRequest.ReplaceVoters(MemberIds.voters(ids), retain).always();
+        return new ClusterChange.ReplaceVoters(MemberIds.voters(ids), retain).always();
     }
 
     private HttpResponse done(MembershipEntry entry) {

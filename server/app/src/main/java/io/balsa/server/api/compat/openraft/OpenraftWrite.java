@@ -14,7 +14,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.store.StoreAnswer;
+import io.balsa.server.service.store.StoreResult;
 
 import java.util.List;
 
@@ -68,7 +68,7 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
         return new Wanted(Operation.Txn.compareAndSet(List.of(expected), key, value), value.text());
     }
 
-    private HttpResponse form(StoreAnswer answer, String value) {
+    private HttpResponse form(StoreResult answer, String value) {
         return Json.response(
                 200,
                 body -> {

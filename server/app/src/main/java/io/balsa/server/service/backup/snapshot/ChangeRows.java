@@ -21,12 +21,12 @@ final class ChangeRows implements Closeable {
 
     private final StoreContent content;
     private final long last;
-    private final SortedPairs old;
+    private final SortedKeyValues old;
 
     private long revision;
     private long place;
 
-    private ChangeRows(StoreContent content, long last, SortedPairs old) {
+    private ChangeRows(StoreContent content, long last, SortedKeyValues old) {
         this.content = content;
         this.last = last;
         this.old = old;
@@ -35,13 +35,13 @@ final class ChangeRows implements Closeable {
     /// All rows.
     static ChangeRows of(StoreContent content, SortSpace space) throws IOException {
         return new ChangeRows(
-                content, content.revision(), SortedPairs.of(content::keyValues, ORDER, space));
+                content, content.revision(), SortedKeyValues.of(content::keyValues, ORDER, space));
     }
 
     /// The rows that etcd hashes for a revision: of the compacted history, only the key-values that
     /// still exist at that revision. If no key exists then, etcd hashes all rows.
     static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
-        var old = SortedPairs.of(taker -> hashedPairs(content, last, taker), ORDER, space);
+        var old = SortedKeyValues.of(taker -> hashedPairs(content, last, taker), ORDER, space);
         return new ChangeRows(content, last, old);
     }
 

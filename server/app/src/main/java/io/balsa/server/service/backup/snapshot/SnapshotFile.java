@@ -258,7 +258,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// @param needed projects a key-value to the part that `taker` needs
     private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> taker)
             throws IOException {
-        SortedPairs.Source changes =
+        SortedKeyValues.Source changes =
                 sorting ->
                         rows(
                                 "sorting",
@@ -267,7 +267,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
                                         sorting.accept(needed.apply(pair(row, value)));
                                     }
                                 });
-        try (var sorted = SortedPairs.of(changes, Comparator.comparing(KeyValue::key), space)) {
+        try (var sorted = SortedKeyValues.of(changes, Comparator.comparing(KeyValue::key), space)) {
             var previous = new KeyValue[] {KeyValue.deleted(Bytes.EMPTY, 0)};
             var done = new long[1];
             sorted.forEach(pair -> {
@@ -296,11 +296,11 @@ public final class SnapshotFile implements StoreContent, Closeable {
     }
 
     @FunctionalInterface
-    private interface RowTaker {
+    private interface RowConsumer {
         void take(RowKey key, byte[] value) throws IOException;
     }
 
-    private void rows(String step, RowTaker taker) throws IOException {
+    private void rows(String step, RowConsumer taker) throws IOException {
         database.forEach(
                 SnapshotWriter.CHANGES,
                 (key, value) -> {

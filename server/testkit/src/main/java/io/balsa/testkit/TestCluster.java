@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 
 /// A JUnit extension that runs real members in this process, on loopback, and stops them after each
 /// test.
-public class TestGroup implements AfterEachCallback {
+public class TestCluster implements AfterEachCallback {
     /// A timeout that is generous enough for a busy machine.
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -61,7 +61,7 @@ public class TestGroup implements AfterEachCallback {
     }
 
     /// Starts three members without bootstrapping their cluster.
-    public List<Server> threeOfNoGroup() throws Exception {
+    public List<Server> threeUnbootstrapped() throws Exception {
         return start(FreePorts.choose(3), false);
     }
 
@@ -116,12 +116,12 @@ public class TestGroup implements AfterEachCallback {
 
     /// The leader of these members.
     public static Server leader(List<Server> servers) {
-        await(() -> servers.stream().anyMatch(TestGroup::leads));
-        return servers.stream().filter(TestGroup::leads).findFirst().orElseThrow();
+        await(() -> servers.stream().anyMatch(TestCluster::leads));
+        return servers.stream().filter(TestCluster::leads).findFirst().orElseThrow();
     }
 
     /// Waits until all of these members have applied the leader's whole log.
-    public static void awaitRest(List<Server> servers) {
+    public static void awaitAllApplied(List<Server> servers) {
         var leader = leader(servers);
         await(() -> servers.stream().allMatch(server -> hasAll(server, leader)));
     }

@@ -20,7 +20,7 @@ import java.util.List;
 ///
 /// @param at the entry of a write; for a read, its term with index 0
 /// @param result never [KvResult.Rejected], which is a [RequestFailure]
-public record StoreAnswer(EntryId at, KvResult result) {
+public record StoreResult(EntryId at, KvResult result) {
     private static final int SMALL_BYTES_MAX = 64 << 10;
 
     /// Encoding a key-value or a result costs about as much as copying this many bytes.
@@ -41,7 +41,7 @@ public record StoreAnswer(EntryId at, KvResult result) {
                 + switch (result) {
                     case RangeResult range -> cost(range.keyValues());
                     case DeleteResult delete -> cost(delete.previous());
-                    case TxnResult txn -> txn.results().stream().mapToLong(StoreAnswer::cost).sum();
+                    case TxnResult txn -> txn.results().stream().mapToLong(StoreResult::cost).sum();
                     case PutResult(_, var previous) -> previous == null ? 0 : previous.bytes();
                     case AuthResult _,
                             CompactResult _,

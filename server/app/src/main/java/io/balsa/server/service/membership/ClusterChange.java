@@ -14,7 +14,7 @@ import java.util.SortedSet;
 
 /// A request to change the cluster's membership or leader. Requesting a state that already holds is
 /// not an error.
-public sealed interface GroupRequest {
+public sealed interface ClusterChange {
     /// Adds a learner, or changes the address of an existing one.
     ///
     /// @param address its peer address, as `host:port`
@@ -22,7 +22,7 @@ public sealed interface GroupRequest {
     /// @param patienceNanos how long to wait for it to catch up before responding; 0 responds as
     ///   soon as it is a member
     record AddLearner(MemberId member, String address, boolean autoPromote, long patienceNanos)
-            implements GroupRequest {
+            implements ClusterChange {
         /// The default time to wait for the learner to catch up.
         public static final long PATIENCE_NANOS = SECONDS.toNanos(60);
     }
@@ -31,10 +31,10 @@ public sealed interface GroupRequest {
     ///
     /// @param address its peer address, as `host:port`
     /// @param autoPromote whether to promote it to voter once it has caught up
-    record AddNewMember(String address, boolean autoPromote) implements GroupRequest {}
+    record AddNewMember(String address, boolean autoPromote) implements ClusterChange {}
 
     /// Promotes learners to voters, each once it has caught up.
-    record Promote(SortedSet<MemberId> learners) implements GroupRequest {
+    record Promote(SortedSet<MemberId> learners) implements ClusterChange {
         public Promote {
             learners = unmodifiableSortedSet(learners);
         }
@@ -46,14 +46,14 @@ public sealed interface GroupRequest {
     ///   member
     /// @param retain whether to keep the former voters as learners
     record ReplaceVoters(SortedMap<MemberId, String> voters, boolean retain)
-            implements GroupRequest {
+            implements ClusterChange {
         public ReplaceVoters {
             voters = unmodifiableSortedMap(voters);
         }
     }
 
     /// Removes voters and learners. Their ids are never used again.
-    record Remove(SortedSet<MemberId> members) implements GroupRequest {
+    record Remove(SortedSet<MemberId> members) implements ClusterChange {
         public Remove {
             members = unmodifiableSortedSet(members);
         }
@@ -62,7 +62,7 @@ public sealed interface GroupRequest {
     /// Changes the addresses of members.
     ///
     /// @param addresses the new addresses, as `host:port`
-    record Move(SortedMap<MemberId, String> addresses) implements GroupRequest {
+    record Move(SortedMap<MemberId, String> addresses) implements ClusterChange {
         public Move {
             addresses = unmodifiableSortedMap(addresses);
         }
@@ -71,16 +71,16 @@ public sealed interface GroupRequest {
     /// Transfers leadership.
     ///
     /// @param to the next leader; null for the voter with the longest log
-    record Transfer(@Nullable MemberId to) implements GroupRequest {}
+    record Transfer(@Nullable MemberId to) implements ClusterChange {}
 
     /// Executes `request`, or rejects it if it would have to wait for a member.
-    record Immediate(GroupRequest request) implements GroupRequest {}
+    record Immediate(ClusterChange request) implements ClusterChange {}
 
     /// A request, optionally conditional on the current membership.
     ///
     /// @param expected the entry of the expected membership; if another is in effect, the request
     ///   is rejected. Null for any
-    record Conditional(GroupRequest request, @Nullable EntryId expected) {}
+    record Conditional(ClusterChange request, @Nullable EntryId expected) {}
 
     /// The request without a condition.
     default Conditional always() {

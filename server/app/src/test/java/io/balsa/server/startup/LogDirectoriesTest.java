@@ -23,14 +23,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-class LogFoldersTest {
+class LogDirectoriesTest {
     private static final EntryId BASE = new EntryId(2, 40);
     private static final Ballot BALLOT = new Ballot(3, MemberId.of(2));
 
     @TempDir private Path folder;
 
-    private static LogFolders open(DataDirectory directory) throws IOException {
-        return new LogFolders(directory, SegmentedLog.PAGE_BYTES);
+    private static LogDirectories open(DataDirectory directory) throws IOException {
+        return new LogDirectories(directory, SegmentedLog.PAGE_BYTES);
     }
 
     private DataDirectory directory() throws IOException {

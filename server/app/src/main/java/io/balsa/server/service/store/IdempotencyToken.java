@@ -7,4 +7,4 @@ import io.balsa.kv.store.model.SessionSerial;
 ///
 /// @param isFirstAttempt whether the client has never sent it before. This is not part of the
 ///   command
-public record WriteNumber(SessionSerial serial, boolean isFirstAttempt) {}
+public record IdempotencyToken(SessionSerial serial, boolean isFirstAttempt) {}

@@ -14,9 +14,9 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
 import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.server.service.membership.GroupRequest.AddLearner;
-import io.balsa.server.service.membership.GroupRequest.Conditional;
-import io.balsa.server.service.membership.GroupRequest.Transfer;
+import io.balsa.server.service.membership.ClusterChange.AddLearner;
+import io.balsa.server.service.membership.ClusterChange.Conditional;
+import io.balsa.server.service.membership.ClusterChange.Transfer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
@@ -38,12 +38,12 @@ import java.util.function.UnaryOperator;
 ///
 /// Futures fail with a [RequestFailure]. While there is no leader or another change is in progress,
 /// a request is retried until it times out. Nothing here blocks.
-public final class GroupAdministration {
+public final class ClusterAdmin {
     private final RaftNode<?> node;
     private final RequestDeadlines deadlines;
 
     /// The cluster of `node`.
-    public GroupAdministration(RaftNode<?> node, RequestDeadlines deadlines) {
+    public ClusterAdmin(RaftNode<?> node, RequestDeadlines deadlines) {
         this.node = node;
         this.deadlines = deadlines;
     }

@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-class SortedPairsTest {
+class SortedKeyValuesTest {
     private static final Comparator<KeyValue> BY_KEY = Comparator.comparing(KeyValue::key);
 
     @TempDir private Path folder;
@@ -42,7 +42,7 @@ class SortedPairsTest {
     void keepsEqualPairsInTheirOrderHoweverManyFitIntoTheHeap(long heapBytes) throws IOException {
         var pairs = pairs();
         try (var sorted =
-                SortedPairs.of(pairs::forEach, BY_KEY, new SortSpace(folder, heapBytes, 0))) {
+                SortedKeyValues.of(pairs::forEach, BY_KEY, new SortSpace(folder, heapBytes, 0))) {
             for (var pass = 0; pass < 2; pass++) {
                 var found = new ArrayList<KeyValue>();
                 sorted.forEach(found::add);
@@ -55,7 +55,7 @@ class SortedPairsTest {
     @Test
     void failsRatherThanFillTheDisk() {
         var full = new SortSpace(folder, 1, Long.MAX_VALUE);
-        assertThatThrownBy(() -> SortedPairs.of(pairs()::forEach, BY_KEY, full))
+        assertThatThrownBy(() -> SortedKeyValues.of(pairs()::forEach, BY_KEY, full))
                 .isInstanceOf(DiskFullException.class)
                 .hasMessageContaining(folder.toString());
         assertThat(folder).isEmptyDirectory();

@@ -34,7 +34,7 @@ import java.util.zip.CheckedOutputStream;
 ///
 /// Whenever its share of the heap is full, it appends a sorted run to a temporary file. The
 /// operating system deletes that file on close, so not even a crash leaves it behind.
-final class SortedPairs implements Closeable {
+final class SortedKeyValues implements Closeable {
     private static final int BUFFER_BYTES_MIN = 1 << 10;
     private static final int BUFFER_BYTES_MAX = 1 << 16;
 
@@ -55,16 +55,16 @@ final class SortedPairs implements Closeable {
         void forEach(Consumer<KeyValue> taker) throws IOException;
     }
 
-    private SortedPairs(Comparator<KeyValue> order, SortSpace space) {
+    private SortedKeyValues(Comparator<KeyValue> order, SortSpace space) {
         this.order = order;
         this.space = space;
     }
 
     /// @param order must not depend on values
     /// @throws IOException also if there is not enough disk space
-    static SortedPairs of(Source source, Comparator<KeyValue> order, SortSpace space)
+    static SortedKeyValues of(Source source, Comparator<KeyValue> order, SortSpace space)
             throws IOException {
-        var sorted = new SortedPairs(order, space);
+        var sorted = new SortedKeyValues(order, space);
         try {
             sorted.addAll(source);
             return sorted;

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Flips a byte of a stopped member's files, and starts it again.
-class DamagedDataTest {
+class CorruptDataTest {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
     private static final int KEYS = 80;
 
@@ -51,7 +51,7 @@ class DamagedDataTest {
     void theOthersReplaceDamagedData(String log, String engine, String kind, String suffix)
             throws Exception {
         var settings = members.settingsOfThree();
-        settings.forEach(DamagedDataTest::takeSnapshotsOften);
+        settings.forEach(CorruptDataTest::takeSnapshotsOften);
         settings.forEach(
                 member -> member.putAll(Map.of("storage.log", log, "storage.engine", engine)));
         var servers = members.startAll(settings);

@@ -20,7 +20,7 @@ import java.util.List;
 
 /// The log directories in a data directory, one per log implementation. Only one holds a log,
 /// unless a crash interrupted a migration; then both hold the same log.
-public final class LogFolders {
+public final class LogDirectories {
     private static final String UNFINISHED = ".new";
     private static final String LEFT = ".old";
     private static final int BYTES_AT_ONCE = 8 << 20;
@@ -29,7 +29,7 @@ public final class LogFolders {
     private final int segmentBytes;
 
     /// @param segmentBytes the segment size of a segmented log
-    public LogFolders(DataDirectory directory, int segmentBytes) {
+    public LogDirectories(DataDirectory directory, int segmentBytes) {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
     }

@@ -25,7 +25,7 @@ import java.util.Map;
 
 /// Checks how refused votes are counted. With pre-votes they are rare, so the test uses a member
 /// that missed an election.
-class RefusedVotesTest {
+class RejectedVotesTest {
     private static final MemberId ASKED = MemberId.of(1);
     private static final MemberId CANDIDATE = MemberId.of(9);
 

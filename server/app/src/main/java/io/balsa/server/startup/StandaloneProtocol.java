@@ -10,7 +10,7 @@ import io.balsa.raft.transport.protocol.TransportProtocol;
 import java.net.InetSocketAddress;
 
 /// The transport of a standalone member: it opens no sockets and reaches no peers.
-final class NoConnections implements TransportProtocol {
+final class StandaloneProtocol implements TransportProtocol {
     @Override
     public String name() {
         return "alone";

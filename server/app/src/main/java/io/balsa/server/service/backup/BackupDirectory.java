@@ -15,7 +15,7 @@ import java.util.List;
 
 /// The backups of one member, with timestamps in their names: `member-1-20261220T180000Z.db`. Other
 /// files in the directory are ignored.
-final class BackupFolder {
+final class BackupDirectory {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -26,7 +26,7 @@ final class BackupFolder {
     private final String prefix;
 
     /// @param member the member id, because several members may share the directory
-    BackupFolder(Path folder, long member) {
+    BackupDirectory(Path folder, long member) {
         this.folder = folder;
         this.prefix = "member-" + member + "-";
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// Checks that requests that the client port refuses are counted and have a request id, like all
 /// others.
-class PortRefusalsTest {
+class PortRejectionsTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
