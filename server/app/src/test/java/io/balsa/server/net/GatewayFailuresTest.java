@@ -8,7 +8,7 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.grpc.BindableService;
@@ -74,7 +74,7 @@ class GatewayFailuresTest {
                         .build();
     }
 
-    private record Anonymous() implements Caller {
+    private record Anonymous() implements CallerContext {
         @Override
         public Principal principal() {
             return Principal.ANONYMOUS;

@@ -8,7 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 
@@ -35,7 +35,7 @@ record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     }
 
     /// A response as JSON in UTF-8. A worker writes a large one, in the caller's turn.
-    CompletableFuture<byte[]> json(A answer, Caller caller) {
+    CompletableFuture<byte[]> json(A answer, CallerContext caller) {
         return size(answer) > SMALL_BYTES_MAX
                 ? caller.encode(() -> encoded(answer))
                 : CompletableFuture.supplyAsync(() -> encoded(answer), Thread::startVirtualThread);

@@ -13,7 +13,7 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
@@ -75,7 +75,7 @@ public final class Gateway {
         /// event loop.
         ///
         /// @param caller pays for large responses
-        CompletableFuture<HttpResponse> start(Caller caller);
+        CompletableFuture<HttpResponse> start(CallerContext caller);
     }
 
     /// Reads the JSON of a request, on any thread.

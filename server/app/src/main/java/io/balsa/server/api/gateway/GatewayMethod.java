@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.grpc.Metadata;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
@@ -58,7 +58,7 @@ record GatewayMethod<Q, A>(
     }
 
     private CompletableFuture<HttpResponse> start(
-            HttpRequest http, List<Q> requests, Caller caller) {
+            HttpRequest http, List<Q> requests, CallerContext caller) {
         var method = definition.getMethodDescriptor();
         if (!method.getType().serverSendsOneMessage()
                 && !http.connection().stayOpen().test(http.body().remaining())) {

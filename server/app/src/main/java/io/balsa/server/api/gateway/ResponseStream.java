@@ -9,7 +9,7 @@ import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
@@ -50,7 +50,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
     private final AnswerWriter<A> answers;
-    private final Caller caller;
+    private final CallerContext caller;
     private final HttpConnection connection;
     private final AtomicLong pendingBytes = new AtomicLong();
     private volatile boolean isServiceWaiting;
@@ -62,7 +62,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Used by these steps only.
     private boolean isOver;
 
-    ResponseStream(AnswerWriter<A> answers, Caller caller, HttpConnection connection) {
+    ResponseStream(AnswerWriter<A> answers, CallerContext caller, HttpConnection connection) {
         this.connection = connection;
         this.caller = caller;
         this.answers = answers;

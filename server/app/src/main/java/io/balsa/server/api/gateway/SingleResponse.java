@@ -1,7 +1,7 @@
 package io.balsa.server.api.gateway;
 
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
 final class SingleResponse<A> implements InProcessCall.Client<A> {
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AnswerWriter<A> answers;
-    private final Caller caller;
+    private final CallerContext caller;
     private volatile @Nullable A answer;
 
-    SingleResponse(AnswerWriter<A> answers, Caller caller) {
+    SingleResponse(AnswerWriter<A> answers, CallerContext caller) {
         this.caller = caller;
         this.answers = answers;
     }

@@ -19,7 +19,7 @@ import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
@@ -175,7 +175,7 @@ public final class Leases {
 
     /// A lease with very many keys is revoked in several steps. The leader takes these steps too,
     /// so the lease may be gone before the next one.
-    private CompletableFuture<StoreResult> finish(Caller caller, long id, StoreResult last) {
+    private CompletableFuture<StoreResult> finish(CallerContext caller, long id, StoreResult last) {
         if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
             return completedFuture(last);
         }
@@ -192,7 +192,7 @@ public final class Leases {
     }
 
     /// The lease is already revoked, so this retries for a long time before it reports an error.
-    private CompletableFuture<StoreResult> nextStep(Caller caller, long id, int tries) {
+    private CompletableFuture<StoreResult> nextStep(CallerContext caller, long id, int tries) {
         return store.execute(caller, new RevokeLease(id))
                 .exceptionallyComposeAsync(
                         failure ->
@@ -247,7 +247,7 @@ public final class Leases {
     }
 
     private CompletableFuture<Found<@Nullable Status>> withAllKeys(
-            Caller caller, long id, Found<@Nullable Status> found) {
+            CallerContext caller, long id, Found<@Nullable Status> found) {
         var first = found.value();
         if (first == null || first.keys().size() < FEW) {
             return completedFuture(found);
@@ -260,7 +260,7 @@ public final class Leases {
     }
 
     /// Reads a few keys at a time, so that the apply thread is never busy for long.
-    private Status readKeys(Caller caller, long id, Status first) {
+    private Status readKeys(CallerContext caller, long id, Status first) {
         var keys = new ArrayList<>(first.keys());
         for (var next = first.keys(); next.size() == FEW; keys.addAll(next)) {
             var last = keys.getLast();
@@ -280,7 +280,7 @@ public final class Leases {
         return Request.of(this::list).requiring(TO_LIST);
     }
 
-    private CompletableFuture<Found<List<Long>>> list(Caller caller) {
+    private CompletableFuture<Found<List<Long>>> list(CallerContext caller) {
         return find(caller, TO_LIST, _ -> clock)
                 .thenCompose(found ->
                         caller.compute(
@@ -320,7 +320,7 @@ public final class Leases {
     }
 
     private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
-            Caller caller, Requirement requirement, Function<KvStore, T> question) {
+            CallerContext caller, Requirement requirement, Function<KvStore, T> question) {
         return store.query(
                 caller,
                 requirement,

@@ -11,7 +11,7 @@ import io.balsa.server.service.admission.Cancellation;
 import io.balsa.server.service.admission.Claimant;
 import io.balsa.server.service.admission.Work;
 import io.balsa.server.service.auth.Identity;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
 
@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 ///
 /// The client is authenticated once, when the call starts, so a stream outlives its token, as in
 /// etcd. Its principal becomes invalid as soon as the user's password changes, however.
-public final class Call implements Caller {
+public final class Call implements CallerContext {
     private static final Object IN_PROCESS = new Object();
 
     private final Pipeline pipeline;

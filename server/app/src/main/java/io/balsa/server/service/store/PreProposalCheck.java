@@ -9,7 +9,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,8 @@ import java.util.function.Supplier;
 /// @param isRetry whether this is a session write whose earlier attempt may still be applied. It is
 ///   never rejected here, because only a rejection that the store records can stop the earlier
 ///   attempt
-record PreProposalCheck(ReplicatedStore store, Caller caller, Command command, boolean isRetry) {
+record PreProposalCheck(
+        ReplicatedStore store, CallerContext caller, Command command, boolean isRetry) {
     /// The maximum number of keys that a check may visit on the apply thread.
     private static final long QUICK_KEYS_MAX = 2_048;
 

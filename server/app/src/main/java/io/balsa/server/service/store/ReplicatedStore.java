@@ -29,7 +29,7 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RequestOptions;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
@@ -51,9 +51,9 @@ import java.util.function.Supplier;
 
 /// This member's access to the replicated store. Every member accepts every request.
 ///
-/// Methods that take a [Caller] execute requests that the pipeline has admitted. They check the
-/// caller's permission again, against exactly the state that a read sees or a write is applied to.
-/// The other methods are for the member's own use.
+/// Methods that take a [CallerContext] execute requests that the pipeline has admitted. They check
+/// the caller's permission again, against exactly the state that a read sees or a write is applied
+/// to. The other methods are for the member's own use.
 ///
 /// If there is no leader or the leader is lost, a request is retried as long as that cannot apply a
 /// write twice. Futures fail with a [RequestFailure], including when the store rejects a request.
@@ -95,7 +95,7 @@ public final class ReplicatedStore {
     ///
     /// @param number makes the write idempotent, or null
     public CompletableFuture<StoreResult> write(
-            Caller caller, Operation operation, @Nullable IdempotencyToken number) {
+            CallerContext caller, Operation operation, @Nullable IdempotencyToken number) {
         if (number == null) {
             return submit(caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
         }
@@ -105,18 +105,18 @@ public final class ReplicatedStore {
 
     /// Like [#write], for a transaction whose compares are false once it has been applied. It is
     /// retried when the leader is lost, so the response may be that of the second attempt.
-    public CompletableFuture<StoreResult> writeIdempotent(Caller caller, Operation.Txn txn) {
+    public CompletableFuture<StoreResult> writeIdempotent(CallerContext caller, Operation.Txn txn) {
         return submit(
                 caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
     }
 
     /// Executes a command other than a key-value operation.
-    public CompletableFuture<StoreResult> execute(Caller caller, Command command) {
+    public CompletableFuture<StoreResult> execute(CallerContext caller, Command command) {
         return submit(caller, command, Kind.WRITE, false);
     }
 
     private CompletableFuture<StoreResult> submit(
-            Caller caller, Command command, Kind kind, boolean isRetry) {
+            CallerContext caller, Command command, Kind kind, boolean isRetry) {
         var trace = command instanceof Execute ? options.tracer.begin() : null;
         var plain = CommandFormat.encode(new OnBehalfOf(caller.principal(), command));
         var bytes = trace == null ? plain : CommandFormat.withTrace(plain, trace.context());
@@ -136,7 +136,9 @@ public final class ReplicatedStore {
     }
 
     private static void deliver(
-            Caller caller, Applied<LazyResult> applied, CompletableFuture<StoreResult> response) {
+            CallerContext caller,
+            Applied<LazyResult> applied,
+            CompletableFuture<StoreResult> response) {
         if (applied.result() instanceof KvResult ready) {
             complete(response, applied.id(), ready);
             return;
@@ -154,7 +156,7 @@ public final class ReplicatedStore {
 
     /// Executes a range query or a read-only transaction.
     public CompletableFuture<StoreResult> read(
-            Caller caller, Operation query, Consistency consistency) {
+            CallerContext caller, Operation query, Consistency consistency) {
         var question =
                 permitted(
                         caller,
@@ -182,7 +184,7 @@ public final class ReplicatedStore {
 
     /// The view is taken only once a worker is free, so that queued reads do not pin old state.
     private void readOnWorker(
-            Caller caller,
+            CallerContext caller,
             Function<KvStore, LazyResult> question,
             CompletableFuture<StoreResult> response) {
         var _ =
@@ -197,7 +199,7 @@ public final class ReplicatedStore {
     }
 
     private Function<KvStore, LazyResult> permitted(
-            Caller caller, Requirement requirement, Function<KvStore, LazyResult> question) {
+            CallerContext caller, Requirement requirement, Function<KvStore, LazyResult> question) {
         return replica -> {
             var problem = requirement.check(replica.authorization(), caller.principal());
             return problem == null
@@ -208,7 +210,7 @@ public final class ReplicatedStore {
 
     /// The changes of a key since the last compaction: see [KvStore#history].
     public CompletableFuture<StoreResult> history(
-            Caller caller, Bytes key, int changesMax, Consistency consistency) {
+            CallerContext caller, Bytes key, int changesMax, Consistency consistency) {
         return query(
                         caller,
                         Requirement.toRead(KeyRange.of(key)),
@@ -225,7 +227,7 @@ public final class ReplicatedStore {
     ///
     /// @param question runs on the apply thread, so it must be fast
     public <T> CompletableFuture<T> query(
-            Caller caller,
+            CallerContext caller,
             Requirement requirement,
             Function<KvStore, T> question,
             Consistency consistency) {
@@ -242,7 +244,7 @@ public final class ReplicatedStore {
 
     /// Scans this member's latest key-values on a worker, from a point-in-time view.
     public <T> CompletableFuture<T> scan(
-            Caller caller, Requirement requirement, Function<OrderedKeyValues, T> scan) {
+            CallerContext caller, Requirement requirement, Function<OrderedKeyValues, T> scan) {
         return caller.compute(() ->
                 scan.apply(
                         query(caller, requirement, KvStore::frozenKeyValues, Consistency.LOCAL)
@@ -254,7 +256,7 @@ public final class ReplicatedStore {
     }
 
     private static <T> CompletableFuture<T> unlessCancelled(
-            Caller caller, Supplier<CompletableFuture<T>> attempt) {
+            CallerContext caller, Supplier<CompletableFuture<T>> attempt) {
         return caller.isCancelled() ? failedFuture(RequestFailure.cancelled()) : attempt.get();
     }
 

@@ -18,7 +18,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Caller;
+import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 
@@ -44,7 +44,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
     }
 
     /// The route is public, so the pipeline has not waited for this member to catch up.
-    private boolean mayReadAll(KvStore replica, Caller caller) {
+    private boolean mayReadAll(KvStore replica, CallerContext caller) {
         return store.hasCaughtUp()
                 && replica.authorization().checkRead(caller.principal(), KeyRange.ALL) == null;
     }

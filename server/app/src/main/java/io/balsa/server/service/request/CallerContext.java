@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /// The client on whose behalf a request runs, and whose budgets it is charged to. Thread-safe.
-public interface Caller {
+public interface CallerContext {
     /// Whose permissions apply.
     Principal principal();
 
