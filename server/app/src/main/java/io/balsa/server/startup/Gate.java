@@ -2,7 +2,7 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.admission.Budgets;
+import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.AdminToken;
 import io.balsa.server.service.auth.Authenticator;
@@ -43,9 +43,10 @@ record Gate(Pipeline pipeline, AccessControl access, Login login) {
                         store,
                         authenticator,
                         new AdminPolicy(admin.token() != null, admin.admitsCertificates()));
-        var budgets = parts.add(new Budgets(timer, timeoutNanos));
+        var admission = parts.add(new AdmissionController(timer, timeoutNanos));
         var passwords = parts.add(new Passwords(timer, timeoutNanos, System::nanoTime));
-        return new Gate(new Pipeline(access, budgets), access, new Login(store, passwords, tokens));
+        return new Gate(
+                new Pipeline(access, admission), access, new Login(store, passwords, tokens));
     }
 
     private static @Nullable AdminToken adminToken(@Nullable TokenFile file, OpenResources parts)

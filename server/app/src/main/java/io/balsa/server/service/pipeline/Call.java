@@ -131,17 +131,17 @@ public final class Call implements CallerContext {
 
     @Override
     public <T> CompletableFuture<T> compute(Callable<T> task) {
-        return pipeline.budgets().compute(claimant, task);
+        return pipeline.admission().compute(claimant, task);
     }
 
     @Override
     public <T> CompletableFuture<T> encode(Callable<T> task) {
-        return pipeline.budgets().encode(claimant, task);
+        return pipeline.admission().encode(claimant, task);
     }
 
     @Override
     public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
-        return pipeline.budgets().rehearse(claimant, keys, task);
+        return pipeline.admission().rehearse(claimant, keys, task);
     }
 
     <T> CompletableFuture<T> encodeSmall(Callable<T> encoding) {

@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.server.service.admission.Budgets;
+import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
@@ -38,8 +38,9 @@ import java.util.concurrent.Executor;
 ///   that it reads.
 /// - If there is a leader, a denial is confirmed with a linearizable read, because the permission
 ///   may have been granted after this member's state.
-/// - A request queues only behind requests of the same owner and work class ([Budgets]). If it is
-///   cancelled or times out while queued, it is dropped without running.
+/// - A request queues only behind requests of the same owner and work class
+///   ([AdmissionController]). If it is cancelled or times out while queued, it is dropped without
+///   running.
 /// - An admitted request holds its permit until its action completes, successfully or not.
 ///
 /// **Threads.** The pipeline is thread-safe and never blocks. A request that does not have to wait
@@ -56,14 +57,14 @@ public final class Pipeline {
 
     private final AccessControl access;
     private final ReplicatedStore store;
-    private final Budgets budgets;
+    private final AdmissionController admission;
 
     private final AuditLog audit = new AuditLog();
 
-    public Pipeline(AccessControl access, Budgets budgets) {
+    public Pipeline(AccessControl access, AdmissionController admission) {
         this.access = access;
         this.store = access.store();
-        this.budgets = budgets;
+        this.admission = admission;
     }
 
     /// Decodes and validates a message. It must have no side effects, because the caller is not
@@ -92,10 +93,8 @@ public final class Pipeline {
     public <T> CompletableFuture<T> serve(Call call, boolean isCheap, Decoder<T> decoder) {
         return validate(call, isCheap, decoder)
                 .thenCompose(request -> {
-                    var event =
-                            request
-                                    .event(); // Extracted so that a long-running call does not
-                                              // retain the whole request.
+                    var event = request.event(); // Extracted so that a long-running call does not
+                    // retain the whole request.
                     return authorize(call, request)
                             .thenCompose(_ -> admit(call, request))
                             .thenCompose(permit -> execute(call, request, permit))
@@ -173,7 +172,7 @@ public final class Pipeline {
 
     private CompletableFuture<FairQueue.Permit> admit(Call call, Request<?> request) {
         var work = requireNonNullElse(request.work(), call.endpoint().work());
-        var turn = budgets.admit(call.claimant(), work, request.units());
+        var turn = admission.admit(call.claimant(), work, request.units());
         return turn.isDone() ? turn : turn.thenApplyAsync(permit -> permit, call.executor());
     }
 
@@ -190,7 +189,7 @@ public final class Pipeline {
         }
         var event = request.event();
         return result.whenComplete(
-                (_, _) -> budgets.release(permit, audit.pauseNanos(call, event)));
+                (_, _) -> admission.release(permit, audit.pauseNanos(call, event)));
     }
 
     /// A watch is authorized again before each of its responses.
@@ -206,7 +205,7 @@ public final class Pipeline {
         return access;
     }
 
-    Budgets budgets() {
-        return budgets;
+    AdmissionController admission() {
+        return admission;
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 ///
 /// A request over budget queues only behind requests of the same principal. That keeps the queues
 /// that all clients share short: the Raft inbox, the log and the apply thread.
-public final class Budgets implements AutoCloseable {
+public final class AdmissionController implements AutoCloseable {
     /// Expensive work is paced for this long after a request from another owner.
     private static final long CONTENTION_NANOS = SECONDS.toNanos(2);
 
@@ -37,7 +37,7 @@ public final class Budgets implements AutoCloseable {
 
     /// @param timer runs short tasks
     /// @param timeoutNanos how long a request may wait for admission
-    public Budgets(ScheduledExecutorService timer, long timeoutNanos) {
+    public AdmissionController(ScheduledExecutorService timer, long timeoutNanos) {
         this.timer = timer;
         this.workers = new Workers(timer, timeoutNanos);
         for (var work : Work.values()) {

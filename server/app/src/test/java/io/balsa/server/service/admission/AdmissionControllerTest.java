@@ -11,24 +11,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-class BudgetsTest {
+class AdmissionControllerTest {
     @Test
     void resultsDoNotPileUpBeforeTheyAreEncoded() {
         var claimant = new Claimant("owner", "connection", new Cancellation());
         var allQueued = new CompletableFuture<Void>();
         var unencoded = new AtomicInteger();
         try (var timer = Executors.newSingleThreadScheduledExecutor();
-                var budgets = new Budgets(timer, MINUTES.toNanos(1))) {
+                var admission = new AdmissionController(timer, MINUTES.toNanos(1))) {
             var counts =
                     Stream.generate(() ->
-                                    budgets.compute(
+                                    admission
+                                            .compute(
                                                     claimant,
                                                     () -> {
                                                         allQueued.join();
                                                         return unencoded.incrementAndGet();
                                                     })
                                             .thenCompose(_ ->
-                                                    budgets.encode(
+                                                    admission.encode(
                                                             claimant, unencoded::getAndDecrement)))
                             .limit(4L * Workers.CPUS)
                             .toList();
