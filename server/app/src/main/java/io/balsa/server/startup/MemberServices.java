@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param readiness checks whether a linearizable read can be served
 /// @param tracing null if writes are not traced
 record MemberServices(
-        Gate gate,
+        PipelineComponents gate,
         StoreRequests requests,
         MembershipRequests membership,
         WatchHub watches,

@@ -111,7 +111,8 @@ public final class StartupSequence {
         var peerPort = new PeerPort(disks.cluster(), reached(peerAddress), transport);
         var services =
                 new MemberServices(
-                        Gate.open(config, parts, store, clock, deadlines.patienceNanos()),
+                        PipelineComponents.open(
+                                config, parts, store, clock, deadlines.patienceNanos()),
                         requests,
                         membership(node, deadlines),
                         watches(node, replica, metrics),

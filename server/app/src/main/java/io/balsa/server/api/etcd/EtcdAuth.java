@@ -34,8 +34,8 @@ import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.wire.etcd.AuthDisableResponse;
 import io.balsa.wire.etcd.AuthEnableResponse;
 import io.balsa.wire.etcd.AuthGrpc;
@@ -118,7 +118,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     /// The users and roles, with the header for a response about them.
     private record Seen(ResponseHeader header, AuthState state) {}
 
-    private Request<Seen> read(Requirement requirement) {
+    private Request<Seen> read(PermissionCheck requirement) {
         var store = requests.store();
         Function<KvStore, Seen> question =
                 replica ->
@@ -146,7 +146,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                                 throw NOT_ENABLED.asException();
                             }
                             return login.logIn(
-                                    call.networkClaimant(),
+                                    call.networkRequester(),
                                     request.getName(),
                                     request.getPassword());
                         })
@@ -190,7 +190,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                 ? withoutPassword
                 : withoutPassword.doing(call ->
                         login.passwords()
-                                .hash(call.claimant(), password)
+                                .hash(call.requester(), password)
                                 .thenCompose(hash ->
                                         requests.store()
                                                 .execute(call, new ChangeAuth(change.apply(hash))))
@@ -227,7 +227,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     }
 
     private Request<AuthUserListResponse> userList() {
-        return read(Requirement.ROOT)
+        return read(PermissionCheck.ROOT)
                 .mapLarge(seen ->
                         AuthUserListResponse.newBuilder()
                                 .setHeader(seen.header)
@@ -258,7 +258,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     }
 
     private Request<AuthRoleListResponse> roleList() {
-        return read(Requirement.ROOT)
+        return read(PermissionCheck.ROOT)
                 .mapLarge(seen ->
                         AuthRoleListResponse.newBuilder()
                                 .setHeader(seen.header)

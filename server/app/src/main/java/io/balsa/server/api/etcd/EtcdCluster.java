@@ -10,7 +10,7 @@ import io.balsa.server.service.membership.ClusterChange;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Requirement;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.Member;
@@ -74,7 +74,7 @@ public final class EtcdCluster {
     private Request<MemberListResponse> memberList(MemberListRequest request) {
         var consistency = request.getLinearizable() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
         return Request.of(call ->
-                store.query(call, Requirement.USER, _ -> store.state(), consistency)
+                store.query(call, PermissionCheck.USER, _ -> store.state(), consistency)
                         .thenApplyAsync(this::list, call.executor()));
     }
 

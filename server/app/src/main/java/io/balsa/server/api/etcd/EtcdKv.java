@@ -8,7 +8,7 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
@@ -52,7 +52,7 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
         var query = EtcdRequests.stream(request);
         var consistency = EtcdRequests.consistency(request);
         return requests.read(query, consistency)
-                .costing(Work.WAITING, 1)
+                .costing(WorkClass.WAITING, 1)
                 .doing(call -> {
                     var stream =
                             new RangeStream(

@@ -13,7 +13,7 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.backup.snapshot.KvHash;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
@@ -24,8 +24,8 @@ import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
@@ -133,7 +133,7 @@ public final class EtcdMaintenance {
         var isRaising = request.getAction() == AlarmAction.ACTIVATE;
         var command = new RejectPuts(isRaising);
         return requests.command(command)
-                .costing(Work.ADMINISTRATION, 1)
+                .costing(WorkClass.ADMINISTRATION, 1)
                 .doing(call -> {
                     if (isRaising && type != AlarmType.NOSPACE) {
                         throw EtcdErrors.unsupported("only NOSPACE can be raised by hand")
@@ -145,7 +145,7 @@ public final class EtcdMaintenance {
                                     : List.<AlarmMember>of();
                     return store.query(
                                     call,
-                                    Requirement.ROOT,
+                                    PermissionCheck.ROOT,
                                     KvStore::rejectsPuts,
                                     Consistency.LINEARIZABLE)
                             .thenCompose(refuses ->
@@ -180,7 +180,8 @@ public final class EtcdMaintenance {
     }
 
     private Request<StatusResponse> status() {
-        return Request.of(call -> store.query(call, Requirement.USER, Size::of, Consistency.LOCAL))
+        return Request.of(call ->
+                        store.query(call, PermissionCheck.USER, Size::of, Consistency.LOCAL))
                 .map(this::status);
     }
 
@@ -226,7 +227,8 @@ public final class EtcdMaintenance {
                                 .setHeader(headers.of(store.state().term(), now.revision()))
                                 .setHash(Long.hashCode(now.stateDigest().value()))
                                 .build();
-        return Request.of(call -> store.query(call, Requirement.ROOT, digest, Consistency.LOCAL));
+        return Request.of(
+                call -> store.query(call, PermissionCheck.ROOT, digest, Consistency.LOCAL));
     }
 
     /// Reads the whole store. That can take minutes, so it has a thread of its own instead of a
@@ -241,7 +243,8 @@ public final class EtcdMaintenance {
         hashing.lock();
         try {
             return hash(
-                    store.query(call, Requirement.ROOT, KvStore::content, Consistency.LOCAL).join(),
+                    store.query(call, PermissionCheck.ROOT, KvStore::content, Consistency.LOCAL)
+                            .join(),
                     revision);
         } catch (IOException failure) {
             throw new CompletionException(refusal(failure));
@@ -335,11 +338,14 @@ public final class EtcdMaintenance {
     /// Without a quorum, what this member has is the best there is. The pipeline has made sure that
     /// it is not a member that is still catching up.
     private CompletableFuture<StoreContent> content(Call call) {
-        return store.query(call, Requirement.ROOT, KvStore::content, Consistency.LINEARIZABLE)
+        return store.query(call, PermissionCheck.ROOT, KvStore::content, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == null
                                 ? store.query(
-                                        call, Requirement.ROOT, KvStore::content, Consistency.LOCAL)
+                                        call,
+                                        PermissionCheck.ROOT,
+                                        KvStore::content,
+                                        Consistency.LOCAL)
                                 : failedFuture(failure));
     }
 

@@ -11,8 +11,8 @@ import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchClient;
 import io.balsa.server.service.watch.WatchHub;
@@ -287,7 +287,7 @@ final class WatchCall implements WatchClient {
                             request.getFragment());
             var id = request.getWatchId();
             return handOver(() -> stream.create(options, id))
-                    .requiring(Requirement.toRead(options.keys()))
+                    .requiring(PermissionCheck.toRead(options.keys()))
                     .loggedAs(AuditEvent.read("watch", options.keys()));
         }
 

@@ -12,7 +12,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.net.http.JsonFields;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Requirement;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         fields.finish();
         var all = KeyRange.prefix(prefix);
         var rest = new KeyRange(from.compareTo(all.key()) > 0 ? from : all.key(), all.end());
-        var requirement = Requirement.toRead(all);
+        var requirement = PermissionCheck.toRead(all);
         return Request.of(call ->
                         store.scan(
                                 call,

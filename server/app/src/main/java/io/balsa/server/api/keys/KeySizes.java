@@ -9,7 +9,7 @@ import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Requirement;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var ranges = ranges(request);
-        Requirement toReadAll =
+        PermissionCheck toReadAll =
                 (authorization, principal) ->
                         authorization.unless(
                                 principal,

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// Admission control: how much work each principal may have in flight on a member, per [Work].
+/// Admission control: how much work each principal may have in flight on a member, per [WorkClass].
 /// Thread-safe.
 ///
 /// A request over budget queues only behind requests of the same principal. That keeps the queues
@@ -28,7 +28,7 @@ public final class AdmissionController implements AutoCloseable {
     private static final long KEY_NANOS = 50;
 
     private final CpuLoad load = new CpuLoad();
-    private final Map<Work, FairQueue> queues = new EnumMap<>(Work.class);
+    private final Map<WorkClass, FairQueue> queues = new EnumMap<>(WorkClass.class);
     private final Workers workers;
     private final ScheduledExecutorService timer;
 
@@ -40,7 +40,7 @@ public final class AdmissionController implements AutoCloseable {
     public AdmissionController(ScheduledExecutorService timer, long timeoutNanos) {
         this.timer = timer;
         this.workers = new Workers(timer, timeoutNanos);
-        for (var work : Work.values()) {
+        for (var work : WorkClass.values()) {
             var limits =
                     new FairQueue.Limits(
                             Integer.MAX_VALUE,
@@ -52,14 +52,17 @@ public final class AdmissionController implements AutoCloseable {
     }
 
     /// Completes when the claimant's budget has capacity for `units` of work.
-    public CompletableFuture<FairQueue.Permit> admit(Claimant claimant, Work work, int units) {
-        if (work != Work.PROBE && work != Work.MONITORING && !claimant.owner().equals(lastOwner)) {
+    public CompletableFuture<FairQueue.Permit> admit(
+            Requester requester, WorkClass work, int units) {
+        if (work != WorkClass.PROBE
+                && work != WorkClass.MONITORING
+                && !requester.owner().equals(lastOwner)) {
             if (lastOwner != null) {
                 contendedUntil = System.nanoTime() + CONTENTION_NANOS;
             }
-            lastOwner = claimant.owner();
+            lastOwner = requester.owner();
         }
-        return requireNonNull(queues.get(work)).acquire(claimant, units);
+        return requireNonNull(queues.get(work)).acquire(requester, units);
     }
 
     /// Returns a permit's units to their owner, after `pauseNanos` if that is positive.
@@ -70,15 +73,15 @@ public final class AdmissionController implements AutoCloseable {
     /// Runs an expensive task on one of the [Workers]. While the member has other clients, the
     /// owner is limited to a share of the machine's CPU time: 1/4, or 1/32 if no CPU is idle and
     /// every task therefore delays other requests.
-    public <T> CompletableFuture<T> compute(Claimant claimant, Callable<T> task) {
-        return workers.run(claimant, this::pace, task);
+    public <T> CompletableFuture<T> compute(Requester requester, Callable<T> task) {
+        return workers.run(requester, this::pace, task);
     }
 
     /// Like [#compute], for a task that encodes a result. A worker that has just computed the
     /// result continues without queuing again, so results do not pile up between the steps, where
     /// no memory budget accounts for them.
-    public <T> CompletableFuture<T> encode(Claimant claimant, Callable<T> task) {
-        return workers.finish(claimant, this::pace, task);
+    public <T> CompletableFuture<T> encode(Requester requester, Callable<T> task) {
+        return workers.finish(requester, this::pace, task);
     }
 
     private long pace(long costNanos) {
@@ -91,9 +94,9 @@ public final class AdmissionController implements AutoCloseable {
 
     /// Runs the dry run of a transaction that may visit `keys` keys. Clients of other members
     /// depend on the apply threads too, so the owner is always limited to a share of their time.
-    public <T> CompletableFuture<T> rehearse(Claimant claimant, long keys, Callable<T> task) {
+    public <T> CompletableFuture<T> rehearse(Requester requester, long keys, Callable<T> task) {
         return workers.run(
-                claimant,
+                requester,
                 costNanos ->
                         Math.max(
                                 pace(costNanos),

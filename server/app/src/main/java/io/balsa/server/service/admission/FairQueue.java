@@ -61,15 +61,15 @@ public final class FairQueue {
 
     /// Completes when the request is admitted, usually immediately. Fails with a [RequestFailure]
     /// if it is dropped.
-    public CompletableFuture<Permit> acquire(Claimant claimant, int units) {
+    public CompletableFuture<Permit> acquire(Requester requester, int units) {
         Waiter waiter;
         List<Runnable> outcomes;
         synchronized (this) {
-            var owner = owners.computeIfAbsent(claimant.owner(), Owner::new);
+            var owner = owners.computeIfAbsent(requester.owner(), Owner::new);
             if (owner.waiting == 0 && permits < limits.permitsMax && hasRoom(owner, units)) {
                 return completedFuture(new Permit(owner, units));
             }
-            waiter = new Waiter(claimant, units, nanoClock.getAsLong(), new CompletableFuture<>());
+            waiter = new Waiter(requester, units, nanoClock.getAsLong(), new CompletableFuture<>());
             owner.add(waiter);
             outcomes = dispatch(owner);
             while (owner.waiting > 1 && owner.waitingUnits > limits.ownerWaitingMax) {
@@ -79,7 +79,7 @@ public final class FairQueue {
             }
         }
         outcomes.forEach(Runnable::run);
-        return claimant.cancellation().interrupts(waiter.turn);
+        return requester.cancellation().interrupts(waiter.turn);
     }
 
     private boolean hasRoom(Owner owner, int units) {
@@ -101,7 +101,7 @@ public final class FairQueue {
     }
 
     private Runnable serve(Owner owner, Waiter waiter) {
-        if (waiter.claimant.cancellation().isCancelled()) {
+        if (waiter.requester.cancellation().isCancelled()) {
             return () -> waiter.turn.completeExceptionally(RequestFailure.cancelled());
         }
         if (nanoClock.getAsLong() - waiter.sinceNanos > limits.timeoutNanos) {
@@ -182,7 +182,7 @@ public final class FairQueue {
     }
 
     private record Waiter(
-            Claimant claimant, int units, long sinceNanos, CompletableFuture<Permit> turn) {}
+            Requester requester, int units, long sinceNanos, CompletableFuture<Permit> turn) {}
 
     private static final class Owner {
         final Object key;
@@ -200,7 +200,7 @@ public final class FairQueue {
 
         void add(Waiter waiter) {
             connections
-                    .computeIfAbsent(waiter.claimant.connection(), _ -> new ArrayDeque<>())
+                    .computeIfAbsent(waiter.requester.connection(), _ -> new ArrayDeque<>())
                     .add(waiter);
             waiting++;
             waitingUnits += waiter.units;
@@ -226,7 +226,7 @@ public final class FairQueue {
                     Collections.max(connections.values(), Comparator.comparingInt(Deque::size));
             var waiter = longest.removeLast();
             if (longest.isEmpty()) {
-                connections.remove(waiter.claimant.connection());
+                connections.remove(waiter.requester.connection());
             }
             waiting--;
             waitingUnits -= waiter.units;

@@ -73,10 +73,10 @@ public final class Workers implements AutoCloseable {
     ///
     /// @param pace maps the cost of a task to the minimum interval between such tasks of its owner,
     ///   both in nanoseconds
-    <T> CompletableFuture<T> run(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
+    <T> CompletableFuture<T> run(Requester requester, LongUnaryOperator pace, Callable<T> task) {
         var result = new CompletableFuture<T>();
         var _ =
-                queue.acquire(claimant, 1)
+                queue.acquire(requester, 1)
                         .whenComplete((permit, dropped) -> {
                             if (dropped != null) {
                                 result.completeExceptionally(dropped);
@@ -84,7 +84,7 @@ public final class Workers implements AutoCloseable {
                             }
                             threads.execute(() -> {
                                 var pause =
-                                        takeTurn(claimant.owner(), pace, () -> call(task, result));
+                                        takeTurn(requester.owner(), pace, () -> call(task, result));
                                 permit.releaseAfter(pause, timer);
                             });
                         });
@@ -92,9 +92,9 @@ public final class Workers implements AutoCloseable {
     }
 
     /// Like [#run], but inline if the current thread is already running a task of the same owner.
-    <T> CompletableFuture<T> finish(Claimant claimant, LongUnaryOperator pace, Callable<T> task) {
-        if (!TURN.isBound() || !TURN.get().equals(claimant.owner())) {
-            return run(claimant, pace, task);
+    <T> CompletableFuture<T> finish(Requester requester, LongUnaryOperator pace, Callable<T> task) {
+        if (!TURN.isBound() || !TURN.get().equals(requester.owner())) {
+            return run(requester, pace, task);
         }
         var result = new CompletableFuture<T>();
         call(task, result);

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.command.Command;
-import io.balsa.server.service.admission.Claimant;
+import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.Optional;
@@ -17,7 +17,7 @@ public record Login(ReplicatedStore store, Passwords passwords, UserTokens token
     /// Completes with a token, or empty if the user does not exist or the password is wrong. Both
     /// failures take the same time.
     public CompletableFuture<Optional<String>> logIn(
-            Claimant client, String name, String password) {
+            Requester client, String name, String password) {
         var user = store.auth().users().get(name);
         return passwords
                 .check(client, name, password, user == null ? "" : user.passwordHash())

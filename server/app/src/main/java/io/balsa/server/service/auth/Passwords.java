@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.service.admission.Claimant;
 import io.balsa.server.service.admission.FairQueue;
+import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.admission.Workers;
 
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -122,7 +122,7 @@ public final class Passwords implements AutoCloseable {
     }
 
     /// The hash of a new password.
-    public CompletableFuture<String> hash(Claimant client, String password) {
+    public CompletableFuture<String> hash(Requester client, String password) {
         return inTurn(client, () -> newHash(password), _ -> 0);
     }
 
@@ -143,7 +143,7 @@ public final class Passwords implements AutoCloseable {
     ///
     /// @param hash empty if there is none: the result is false, and takes just as long
     public CompletableFuture<Boolean> check(
-            Claimant client, String user, String password, String hash) {
+            Requester client, String user, String password, String hash) {
         var digest = password.length() <= SHORTCUT_CHARACTERS_MAX ? digest(password) : null;
         Supplier<Boolean> inFull = () -> isRight(password, hash);
         return switch (shortcut(user, digest, hash)) {
@@ -151,7 +151,7 @@ public final class Passwords implements AutoCloseable {
             case MISS -> inTurn(client, inFull, isRight -> isRight ? 0 : PAUSE_NANOS);
             case SUSPECT ->
                     inTurn(
-                            new Claimant(
+                            new Requester(
                                     new Suspects(client.owner()),
                                     client.connection(),
                                     client.cancellation()),
@@ -196,7 +196,7 @@ public final class Passwords implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> inTurn(
-            Claimant client, Supplier<T> task, ToLongFunction<T> pauseNanos) {
+            Requester client, Supplier<T> task, ToLongFunction<T> pauseNanos) {
         return queue.acquire(client, 1)
                 .thenCompose(permit ->
                         CompletableFuture.supplyAsync(task, thread)

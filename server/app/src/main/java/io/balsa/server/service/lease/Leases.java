@@ -15,15 +15,15 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 
@@ -52,7 +52,7 @@ public final class Leases {
 
     /// Anyone who knows the id of a lease without keys can revoke it, so listing requires
     /// permission to read all keys.
-    private static final Requirement TO_LIST = Requirement.toRead(KeyRange.ALL);
+    private static final PermissionCheck TO_LIST = PermissionCheck.toRead(KeyRange.ALL);
 
     /// The delay before retrying a step of a revocation that was rejected for lack of memory.
     private static final long STEP_DELAY_MILLIS = 50;
@@ -135,7 +135,7 @@ public final class Leases {
         }
         var grant =
                 requests.command(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
-        return grant.costing(Work.WRITE, 1)
+        return grant.costing(WorkClass.WRITE, 1)
                 .doing(call -> {
                     if (clock.size() >= limits.leasesMax()) {
                         throw RequestFailure.refused(
@@ -167,7 +167,7 @@ public final class Leases {
             return Request.invalid(RequestFailure.of(Problem.LEASE_NOT_FOUND));
         }
         return requests.command(new RevokeLease(id))
-                .costing(Work.WRITE, 1)
+                .costing(WorkClass.WRITE, 1)
                 .doing(call ->
                         store.execute(call, new RevokeLease(id))
                                 .thenCompose(answer -> finish(call, id, answer)));
@@ -208,7 +208,7 @@ public final class Leases {
     /// for one that does not exist.
     public Request<StoreResult> renew(List<Long> ids) {
         return Request.of(call -> renewals.renew(call.principal(), ids))
-                .costing(Work.RENEWAL, Math.max(1, ids.size()))
+                .costing(WorkClass.RENEWAL, Math.max(1, ids.size()))
                 .loggedAs(
                         AuditEvent.read(
                                 "renew leases",
@@ -224,15 +224,15 @@ public final class Leases {
     public Request<Found<@Nullable Status>> status(long id, boolean withKeys) {
         if (!withKeys) {
             return Request.of(
-                    call -> find(call, Requirement.USER, replica -> status(replica, id, 0)));
+                    call -> find(call, PermissionCheck.USER, replica -> status(replica, id, 0)));
         }
         return Request.<Found<@Nullable Status>>of(call ->
                         find(call, toListKeys(id), replica -> status(replica, id, FEW))
                                 .thenCompose(found -> withAllKeys(call, id, found)))
-                .costing(Work.RANGE, 1);
+                .costing(WorkClass.RANGE, 1);
     }
 
-    private static Requirement toListKeys(long lease) {
+    private static PermissionCheck toListKeys(long lease) {
         return (authorization, principal) -> authorization.checkLeaseKeys(principal, lease);
     }
 
@@ -320,7 +320,7 @@ public final class Leases {
     }
 
     private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
-            CallerContext caller, Requirement requirement, Function<KvStore, T> question) {
+            CallerContext caller, PermissionCheck requirement, Function<KvStore, T> question) {
         return store.query(
                 caller,
                 requirement,

@@ -21,8 +21,8 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
 
@@ -110,7 +110,7 @@ public final class ClientElections {
                             call.onCancel(observation::close);
                             return completedFuture(observation);
                         })
-                .requiring(Requirement.toRead(KeyRange.prefix(queue)))
+                .requiring(PermissionCheck.toRead(KeyRange.prefix(queue)))
                 .loggedAs(AuditEvent.read("observe", name));
     }
 

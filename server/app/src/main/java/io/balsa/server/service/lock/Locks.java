@@ -18,8 +18,8 @@ import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
@@ -103,7 +103,7 @@ public final class Locks {
                             call.onCancel(attempt::cancel);
                             return attempt.holder();
                         })
-                .requiring(Requirement.toRead(KeyRange.prefix(queue)))
+                .requiring(PermissionCheck.toRead(KeyRange.prefix(queue)))
                 .loggedAs(AuditEvent.change("lock", name));
     }
 

@@ -12,8 +12,8 @@ import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -43,21 +43,25 @@ public record AccessControl(
     }
 
     /// Why the client may not make a request, according to this member's state; null if it may.
-    @Nullable RequestFailure refusal(Endpoint endpoint, Identity client, Requirement ofRequest) {
+    @Nullable RequestFailure refusal(
+            Endpoint endpoint, Identity client, PermissionCheck ofRequest) {
         var users = store.auth();
         return switch (endpoint.access()) {
             case PUBLIC, LOGIN -> null;
-            case USER -> refusal(users, client, Requirement.USER, ofRequest);
-            case ROOT -> refusal(users, client, Requirement.ROOT, ofRequest);
+            case USER -> refusal(users, client, PermissionCheck.USER, ofRequest);
+            case ROOT -> refusal(users, client, PermissionCheck.ROOT, ofRequest);
             case ADMIN, BOOTSTRAP ->
                     users.isEnabled()
-                            ? refusal(users, client, Requirement.ROOT, ofRequest)
+                            ? refusal(users, client, PermissionCheck.ROOT, ofRequest)
                             : adminPolicy.refusal(client);
         };
     }
 
     private static @Nullable RequestFailure refusal(
-            AuthState users, Identity client, Requirement ofEndpoint, Requirement ofRequest) {
+            AuthState users,
+            Identity client,
+            PermissionCheck ofEndpoint,
+            PermissionCheck ofRequest) {
         if (!users.isEnabled()) {
             return null;
         }

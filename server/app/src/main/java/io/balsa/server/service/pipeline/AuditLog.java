@@ -93,7 +93,7 @@ final class AuditLog {
     private static Object payer(Call call, Throwable failure) {
         return call.endpoint().access() == Endpoint.Access.LOGIN
                         && !(failure instanceof RequestFailure)
-                ? List.of(Endpoint.Access.LOGIN, call.networkClaimant().owner())
+                ? List.of(Endpoint.Access.LOGIN, call.networkRequester().owner())
                 : call.owner();
     }
 

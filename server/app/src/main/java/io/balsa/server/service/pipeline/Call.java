@@ -8,8 +8,8 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.server.service.admission.Cancellation;
-import io.balsa.server.service.admission.Claimant;
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.Requester;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.auth.Identity;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.Credentials;
@@ -36,7 +36,7 @@ public final class Call implements CallerContext {
     private final Executor executor;
     private final Cancellation cancellation = new Cancellation();
     private volatile Identity identity;
-    private volatile Claimant claimant;
+    private volatile Requester requester;
 
     /// How a call arrived.
     ///
@@ -59,14 +59,14 @@ public final class Call implements CallerContext {
         this.transport = transport;
         this.executor = executor;
         this.identity = identity;
-        this.claimant = claimantOf(identity);
+        this.requester = requesterOf(identity);
     }
 
     /// Health checks never have a user, and must not queue behind other anonymous clients.
-    private Claimant claimantOf(Identity client) {
-        return endpoint.work() == Work.PROBE
-                ? networkClaimant()
-                : new Claimant(
+    private Requester requesterOf(Identity client) {
+        return endpoint.work() == WorkClass.PROBE
+                ? networkRequester()
+                : new Requester(
                         pipeline.access().owner(client, address()), connection(), cancellation);
     }
 
@@ -75,7 +75,7 @@ public final class Call implements CallerContext {
         if (identity.token() == Identity.Token.INVALID) {
             identity = pipeline.access().identify(transport.credentials());
         }
-        claimant = claimantOf(identity);
+        requester = requesterOf(identity);
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class Call implements CallerContext {
 
     /// Whose budgets the call is charged to. Equal objects are the same owner.
     public Object owner() {
-        return claimant.owner();
+        return requester.owner();
     }
 
     /// Equal for all calls on one connection.
@@ -94,13 +94,13 @@ public final class Call implements CallerContext {
     }
 
     /// The caller's identity in a queue that is shared fairly among networks, regardless of user.
-    public Claimant networkClaimant() {
-        return new Claimant(AccessControl.network(address()), connection(), cancellation);
+    public Requester networkRequester() {
+        return new Requester(AccessControl.network(address()), connection(), cancellation);
     }
 
     /// The caller's identity in a queue that is shared fairly among owners.
-    public Claimant claimant() {
-        return claimant;
+    public Requester requester() {
+        return requester;
     }
 
     public RequestMemory memory() {
@@ -131,17 +131,17 @@ public final class Call implements CallerContext {
 
     @Override
     public <T> CompletableFuture<T> compute(Callable<T> task) {
-        return pipeline.admission().compute(claimant, task);
+        return pipeline.admission().compute(requester, task);
     }
 
     @Override
     public <T> CompletableFuture<T> encode(Callable<T> task) {
-        return pipeline.admission().encode(claimant, task);
+        return pipeline.admission().encode(requester, task);
     }
 
     @Override
     public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
-        return pipeline.admission().rehearse(claimant, keys, task);
+        return pipeline.admission().rehearse(requester, keys, task);
     }
 
     <T> CompletableFuture<T> encodeSmall(Callable<T> encoding) {

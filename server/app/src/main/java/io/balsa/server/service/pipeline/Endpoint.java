@@ -1,13 +1,14 @@
 package io.balsa.server.service.pipeline;
 
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
 
 /// An RPC or HTTP route and its requirements: one row of [Endpoints].
 ///
 /// @param name the full gRPC method name, or the HTTP method and pattern, as in `GET /kv/{key}`
 /// @param work the default work class of its requests
 /// @param audit how its requests are audited, unless a request says whether it writes
-public record Endpoint(String name, Access access, Freshness freshness, Work work, Audit audit) {
+public record Endpoint(
+        String name, Access access, Freshness freshness, WorkClass work, Audit audit) {
 
     /// Who may call an endpoint.
     public enum Access {

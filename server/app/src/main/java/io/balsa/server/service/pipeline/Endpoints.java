@@ -1,6 +1,6 @@
 package io.balsa.server.service.pipeline;
 
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
 import io.grpc.BindableService;
 
 import org.jspecify.annotations.Nullable;
@@ -139,7 +139,7 @@ public final class Endpoints {
                 columns[0],
                 Endpoint.Access.valueOf(columns[1]),
                 Endpoint.Freshness.valueOf(columns[2]),
-                Work.valueOf(columns[3]),
+                WorkClass.valueOf(columns[3]),
                 Endpoint.Audit.valueOf(columns[4]));
     }
 
@@ -172,7 +172,7 @@ public final class Endpoints {
     ///
     /// @param call the full name of a gRPC method, or an HTTP method and an actual path
     public static boolean isProbe(String call) {
-        return work(call) == Work.PROBE
+        return work(call) == WorkClass.PROBE
                 || call.startsWith("GET /livez/")
                 || call.startsWith("GET /readyz/");
     }
@@ -181,11 +181,11 @@ public final class Endpoints {
     ///
     /// @param call see [#isProbe]
     static boolean isRenewal(String call) {
-        return work(call) == Work.RENEWAL
+        return work(call) == WorkClass.RENEWAL
                 || (call.startsWith("POST /v3") && call.endsWith("/lease/keepalive"));
     }
 
-    private static @Nullable Work work(String call) {
+    private static @Nullable WorkClass work(String call) {
         var endpoint = BY_NAME.get(call);
         return endpoint == null ? null : endpoint.work();
     }

@@ -146,7 +146,7 @@ public final class Pipeline {
     /// @param localRefusal returned if the member cannot catch up
     private CompletableFuture<?> authorizeOnLatest(
             Call call, Request<?> request, @Nullable RequestFailure localRefusal) {
-        return call.claimant()
+        return call.requester()
                 .cancellation()
                 .interrupts(store.catchUp().copy())
                 .handleAsync(
@@ -172,7 +172,7 @@ public final class Pipeline {
 
     private CompletableFuture<FairQueue.Permit> admit(Call call, Request<?> request) {
         var work = requireNonNullElse(request.work(), call.endpoint().work());
-        var turn = admission.admit(call.claimant(), work, request.units());
+        var turn = admission.admit(call.requester(), work, request.units());
         return turn.isDone() ? turn : turn.thenApplyAsync(permit -> permit, call.executor());
     }
 

@@ -3,9 +3,9 @@ package io.balsa.server.service.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 /// @param units how much of the budget for `work` it holds while its action runs
 /// @param event null to log the name of its endpoint
 public record Request<T>(
-        Requirement requirement,
-        @Nullable Work work,
+        PermissionCheck requirement,
+        @Nullable WorkClass work,
         int units,
         @Nullable AuditEvent event,
         Action<T> action) {
@@ -56,11 +56,11 @@ public record Request<T>(
         return of(_ -> failedFuture(reason));
     }
 
-    public Request<T> requiring(Requirement other) {
+    public Request<T> requiring(PermissionCheck other) {
         return new Request<>(other, work, units, event, action);
     }
 
-    public Request<T> costing(Work kind, int count) {
+    public Request<T> costing(WorkClass kind, int count) {
         return new Request<>(requirement, kind, count, event, action);
     }
 

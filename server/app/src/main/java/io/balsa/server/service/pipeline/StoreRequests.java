@@ -14,9 +14,9 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.admission.Work;
+import io.balsa.server.service.admission.WorkClass;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 public record StoreRequests(
         ReplicatedStore store, RequestValidation validation, RequestListener listener) {
 
-    /// An operation on at most this many single keys does not count as [Work#RANGE].
+    /// An operation on at most this many single keys does not count as [WorkClass#RANGE].
     private static final int FEW_KEYS = 16;
 
     /// A range query or a read-only transaction.
@@ -46,8 +46,9 @@ public record StoreRequests(
         }
         var request = request(query, Access.READ, call -> store.read(call, query, consistency));
         return keys(query) <= FEW_KEYS
-                ? request.costing(Work.READ, 1)
-                : request.costing(Work.RANGE, Work.rangeUnits(0, CommandRules.parts(query)));
+                ? request.costing(WorkClass.READ, 1)
+                : request.costing(
+                        WorkClass.RANGE, WorkClass.rangeUnits(0, CommandRules.parts(query)));
     }
 
     /// The changes of a key since the last compaction.
@@ -60,7 +61,7 @@ public record StoreRequests(
                                 query,
                                 Access.READ,
                                 call -> store.history(call, key, changesMax, consistency))
-                        .costing(Work.RANGE, 1);
+                        .costing(WorkClass.RANGE, 1);
     }
 
     /// An operation that may write.
@@ -90,15 +91,16 @@ public record StoreRequests(
         var keys = keys(operation);
         var bytes = CommandFormat.size(operation, serial);
         return keys <= FEW_KEYS
-                ? request.costing(Work.WRITE, Work.units(bytes) + keys / 2)
+                ? request.costing(WorkClass.WRITE, WorkClass.units(bytes) + keys / 2)
                 : request.costing(
-                        Work.RANGE, Work.rangeUnits(bytes, CommandRules.parts(operation)));
+                        WorkClass.RANGE,
+                        WorkClass.rangeUnits(bytes, CommandRules.parts(operation)));
     }
 
     private Request<StoreResult> request(
             Operation operation, Access access, Request.Action<StoreResult> action) {
         return new Request<>(
-                Requirement.toExecute(operation),
+                PermissionCheck.toExecute(operation),
                 null,
                 1,
                 AuditEvent.of(operation, access != Access.READ),
@@ -154,7 +156,8 @@ public record StoreRequests(
     ///
     /// @param untilFree complete only once this member has freed the memory of earlier revisions
     public Request<StoreResult> compact(long revision, boolean untilFree) {
-        var compaction = command(new Command.Compact(revision)).costing(Work.ADMINISTRATION, 1);
+        var compaction =
+                command(new Command.Compact(revision)).costing(WorkClass.ADMINISTRATION, 1);
         return compaction.doing(call ->
                 compaction
                         .action()

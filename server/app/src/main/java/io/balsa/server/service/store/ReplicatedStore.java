@@ -32,9 +32,9 @@ import io.balsa.raft.node.RequestOptions;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.request.Requirement;
 import io.balsa.server.service.request.RetryingRequest;
 import io.balsa.server.service.request.RetryingRequest.Kind;
 
@@ -160,7 +160,7 @@ public final class ReplicatedStore {
         var question =
                 permitted(
                         caller,
-                        Requirement.toExecute(query),
+                        PermissionCheck.toExecute(query),
                         replica -> replica.read(query, options.limits));
         var eventLoop = caller.eventLoop();
         var isQuick =
@@ -199,7 +199,9 @@ public final class ReplicatedStore {
     }
 
     private Function<KvStore, LazyResult> permitted(
-            CallerContext caller, Requirement requirement, Function<KvStore, LazyResult> question) {
+            CallerContext caller,
+            PermissionCheck requirement,
+            Function<KvStore, LazyResult> question) {
         return replica -> {
             var problem = requirement.check(replica.authorization(), caller.principal());
             return problem == null
@@ -213,7 +215,7 @@ public final class ReplicatedStore {
             CallerContext caller, Bytes key, int changesMax, Consistency consistency) {
         return query(
                         caller,
-                        Requirement.toRead(KeyRange.of(key)),
+                        PermissionCheck.toRead(KeyRange.of(key)),
                         replica -> replica.history(key, changesMax, options.limits),
                         consistency)
                 .thenCompose(result -> {
@@ -228,7 +230,7 @@ public final class ReplicatedStore {
     /// @param question runs on the apply thread, so it must be fast
     public <T> CompletableFuture<T> query(
             CallerContext caller,
-            Requirement requirement,
+            PermissionCheck requirement,
             Function<KvStore, T> question,
             Consistency consistency) {
         Function<KvStore, T> guarded =
@@ -244,7 +246,7 @@ public final class ReplicatedStore {
 
     /// Scans this member's latest key-values on a worker, from a point-in-time view.
     public <T> CompletableFuture<T> scan(
-            CallerContext caller, Requirement requirement, Function<OrderedKeyValues, T> scan) {
+            CallerContext caller, PermissionCheck requirement, Function<OrderedKeyValues, T> scan) {
         return caller.compute(() ->
                 scan.apply(
                         query(caller, requirement, KvStore::frozenKeyValues, Consistency.LOCAL)

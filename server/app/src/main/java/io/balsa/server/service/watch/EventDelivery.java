@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.Jobs.once;
+import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
@@ -35,7 +35,7 @@ final class EventDelivery {
     private final List<RevisionChanges> revisions;
     private final EventEncoder encoder;
     private final Receiver receiver;
-    private final Jobs jobs;
+    private final JobStack jobs;
 
     /// In log order while they are collected, then in key order.
     private final List<WatchEvent> events = new ArrayList<>();
@@ -61,7 +61,7 @@ final class EventDelivery {
             List<RevisionChanges> revisions,
             EventEncoder encoder,
             Receiver receiver,
-            Jobs jobs) {
+            JobStack jobs) {
         this.group = group;
         this.revisions = revisions;
         this.encoder = encoder;

@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.Jobs.once;
+import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -22,7 +22,8 @@ import java.util.Queue;
 /// independently, a little per round, so it does not delay the others. A paused watch keeps only
 /// its next revision, and no events.
 ///
-/// Anything that touches many watches runs as one of the owner's [Jobs]. Confined to one thread.
+/// Anything that touches many watches runs as one of the owner's [JobStack]. Confined to one
+/// thread.
 final class EventDispatcher {
     /// About how many changes a group reads in one round. A revision is never split.
     private static final int ROUND_CHANGES = 1_000;
@@ -39,7 +40,7 @@ final class EventDispatcher {
     private final KeyChangeLog log;
     private final EventEncoder encoder;
     private final long responseBytesMax;
-    private final Jobs jobs;
+    private final JobStack jobs;
     private final WatcherGroup upToDate;
     private final Queue<WatcherGroup> behind = new ArrayDeque<>();
     private final Queue<Watcher> waiting = new ArrayDeque<>();
@@ -50,7 +51,7 @@ final class EventDispatcher {
     private int groupsLeft;
 
     /// @param responseBytesMax a watch is cancelled if its events for one revision exceed this
-    EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax, Jobs jobs) {
+    EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax, JobStack jobs) {
         this.log = log;
         this.encoder = encoder;
         this.responseBytesMax = responseBytesMax;

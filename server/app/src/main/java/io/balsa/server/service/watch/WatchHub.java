@@ -4,7 +4,7 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.JobStack.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;
@@ -40,8 +40,8 @@ import java.util.function.LongSupplier;
 /// **Fairness.** Each principal is a [WatchOwner] with its own request queue, watch index and
 /// position in the log, so it can fall behind without delaying others.
 ///
-/// - All work is split into steps ([Jobs]) whose cost does not grow with the number of watches. The
-///   longest steps read, sort or deliver one revision, so the store's limits bound them.
+/// - All work is split into steps ([JobStack]) whose cost does not grow with the number of watches.
+///   The longest steps read, sort or deliver one revision, so the store's limits bound them.
 /// - An owner runs for a time slice of half a millisecond. The next slice goes to the owner that
 ///   has recently used the least time ([OwnerQueue]).
 /// - On a small machine, an owner's backlog gets a quarter of the thread's time while other owners

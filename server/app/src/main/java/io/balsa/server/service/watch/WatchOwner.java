@@ -1,10 +1,10 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.Jobs.once;
+import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.JobStack.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class WatchOwner {
     private final Queue<Job> requests = new ConcurrentLinkedQueue<>();
 
     // Only the hub's thread uses the fields below.
-    final Jobs jobs = new Jobs();
+    final JobStack jobs = new JobStack();
     final EventDispatcher dispatcher;
 
     /// The time at which it has paid for all its work: see [OwnerQueue].

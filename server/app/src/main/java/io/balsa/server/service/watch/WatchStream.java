@@ -1,10 +1,10 @@
 package io.balsa.server.service.watch;
 
-import static io.balsa.server.service.watch.Jobs.once;
+import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.JobStack.Job;
 import io.balsa.server.service.watch.Watcher.State;
 
 import org.jspecify.annotations.Nullable;

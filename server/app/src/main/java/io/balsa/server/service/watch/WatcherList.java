@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.server.service.watch.Jobs.Job;
+import io.balsa.server.service.watch.JobStack.Job;
 
 import org.jspecify.annotations.Nullable;
 

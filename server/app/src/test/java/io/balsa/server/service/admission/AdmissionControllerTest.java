@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 class AdmissionControllerTest {
     @Test
     void resultsDoNotPileUpBeforeTheyAreEncoded() {
-        var claimant = new Claimant("owner", "connection", new Cancellation());
+        var requester = new Requester("owner", "connection", new Cancellation());
         var allQueued = new CompletableFuture<Void>();
         var unencoded = new AtomicInteger();
         try (var timer = Executors.newSingleThreadScheduledExecutor();
@@ -23,14 +23,14 @@ class AdmissionControllerTest {
                     Stream.generate(() ->
                                     admission
                                             .compute(
-                                                    claimant,
+                                                    requester,
                                                     () -> {
                                                         allQueued.join();
                                                         return unencoded.incrementAndGet();
                                                     })
                                             .thenCompose(_ ->
                                                     admission.encode(
-                                                            claimant, unencoded::getAndDecrement)))
+                                                            requester, unencoded::getAndDecrement)))
                             .limit(4L * Workers.CPUS)
                             .toList();
             allQueued.complete(null);

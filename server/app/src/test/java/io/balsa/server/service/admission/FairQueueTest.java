@@ -30,7 +30,7 @@ class FairQueueTest {
     /// @param who the owner and its connection, as in `a1`
     private CompletableFuture<?> submit(
             FairQueue queue, String who, int units, Cancellation cancellation) {
-        return queue.acquire(new Claimant(who.charAt(0), who, cancellation), units)
+        return queue.acquire(new Requester(who.charAt(0), who, cancellation), units)
                 .thenAccept(permit -> {
                     running.add(permit);
                     served.add(who);

@@ -3,7 +3,7 @@ package io.balsa.server.service.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.service.admission.Cancellation;
-import io.balsa.server.service.admission.Claimant;
+import io.balsa.server.service.admission.Requester;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class PasswordsTest {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final AtomicLong now = new AtomicLong();
     private final Passwords passwords = new Passwords(timer, Long.MAX_VALUE, now::get);
-    private final Claimant here = new Claimant("here", 1, new Cancellation());
+    private final Requester here = new Requester("here", 1, new Cancellation());
 
     @AfterEach
     void close() {
@@ -73,7 +73,7 @@ class PasswordsTest {
         assertThat(
                         passwords
                                 .check(
-                                        new Claimant("here", 2, new Cancellation()),
+                                        new Requester("here", 2, new Cancellation()),
                                         "root",
                                         "secret",
                                         hash)
@@ -82,7 +82,7 @@ class PasswordsTest {
         assertThat(
                         passwords
                                 .check(
-                                        new Claimant("there", 3, new Cancellation()),
+                                        new Requester("there", 3, new Cancellation()),
                                         "root",
                                         "secret",
                                         hash)

@@ -8,7 +8,7 @@ import java.util.Deque;
 /// Jobs that a step starts finish before that step's own job continues. So the jobs of an owner
 /// never interleave, and a job can keep a cursor into the owner's watches while other owners are
 /// served.
-final class Jobs {
+final class JobStack {
     /// Work that is done in steps. The cost of a step must not grow with the number of watches.
     interface Job {
         /// Does the next step.

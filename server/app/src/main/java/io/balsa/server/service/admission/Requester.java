@@ -4,4 +4,4 @@ package io.balsa.server.service.admission;
 ///
 /// @param owner whose budget is charged; equal objects are the same principal
 /// @param connection an owner's connections are also served round-robin
-public record Claimant(Object owner, Object connection, Cancellation cancellation) {}
+public record Requester(Object owner, Object connection, Cancellation cancellation) {}

@@ -2,7 +2,7 @@ package io.balsa.server.service.admission;
 
 /// The classes of work. A principal has a separate budget for each, so one class never waits for
 /// another.
-public enum Work {
+public enum WorkClass {
     /// Health checks.
     PROBE(64, 4_096),
 
@@ -37,7 +37,7 @@ public enum Work {
     private final int unitsMax;
     private final int waitingUnitsMax;
 
-    Work(int unitsMax, int waitingUnitsMax) {
+    WorkClass(int unitsMax, int waitingUnitsMax) {
         this.waitingUnitsMax = waitingUnitsMax;
         this.unitsMax = unitsMax;
     }

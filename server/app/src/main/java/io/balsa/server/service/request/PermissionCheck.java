@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /// A permission that a request needs.
 @FunctionalInterface
-public interface Requirement {
+public interface PermissionCheck {
     /// Any authenticated user.
-    Requirement USER = Authorization::checkUser;
+    PermissionCheck USER = Authorization::checkUser;
 
-    Requirement ROOT = Authorization::checkRoot;
+    PermissionCheck ROOT = Authorization::checkRoot;
 
     /// Why `principal` does not have the permission, or null if it does.
     @Nullable Problem check(Authorization authorization, Principal principal);
 
     /// Permission to read all of these keys.
-    static Requirement toRead(KeyRange keys) {
+    static PermissionCheck toRead(KeyRange keys) {
         return (authorization, principal) -> authorization.checkRead(principal, keys);
     }
 
     /// Permission to execute an operation.
-    static Requirement toExecute(Operation operation) {
+    static PermissionCheck toExecute(Operation operation) {
         return (authorization, principal) -> authorization.check(principal, operation);
     }
 }

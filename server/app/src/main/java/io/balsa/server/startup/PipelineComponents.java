@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.ScheduledExecutorService;
 
 /// The request pipeline, with the access control and login that the ports need as well.
-record Gate(Pipeline pipeline, AccessControl access, Login login) {
+record PipelineComponents(Pipeline pipeline, AccessControl access, Login login) {
 
     /// @param timer runs short tasks
     /// @param timeoutNanos how long a request may wait for admission
-    static Gate open(
+    static PipelineComponents open(
             ServerConfig config,
             OpenResources parts,
             ReplicatedStore store,
@@ -45,7 +45,7 @@ record Gate(Pipeline pipeline, AccessControl access, Login login) {
                         new AdminPolicy(admin.token() != null, admin.admitsCertificates()));
         var admission = parts.add(new AdmissionController(timer, timeoutNanos));
         var passwords = parts.add(new Passwords(timer, timeoutNanos, System::nanoTime));
-        return new Gate(
+        return new PipelineComponents(
                 new Pipeline(access, admission), access, new Login(store, passwords, tokens));
     }
 
