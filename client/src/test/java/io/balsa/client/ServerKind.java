@@ -18,7 +18,7 @@ public enum ServerKind {
         assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
         var endpoint = group.keep(new EtcdProcess()).endpoint();
         try (var client =
-                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.PATIENCE))) {
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT))) {
             assertThat(client.keys().get("ready")).isEmpty();
         }
         return endpoint;

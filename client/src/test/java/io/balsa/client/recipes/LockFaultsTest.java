@@ -42,7 +42,7 @@ class LockFaultsTest {
 
     private BalsaClient client(String... endpoints) {
         return group.keep(
-                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.PATIENCE)));
+                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.TIMEOUT)));
     }
 
     private FaultProxy proxy(Server server) {

@@ -52,7 +52,7 @@ class RecipesTest {
 
     private BalsaClient client(String endpoint) {
         return group.keep(
-                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.PATIENCE)));
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT)));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
@@ -165,11 +165,11 @@ class RecipesTest {
     @Test
     void aBarrierIsThereUntilItIsLifted() throws Exception {
         var barrier = client().recipes().barrier("a");
-        assertThat(barrier.await(TestCluster.PATIENCE)).isTrue();
+        assertThat(barrier.await(TestCluster.TIMEOUT)).isTrue();
         barrier.set();
         assertThat(barrier.await(Duration.ofMillis(1))).isFalse();
 
-        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestCluster.PATIENCE));
+        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestCluster.TIMEOUT));
         barrier.release();
         assertThat(get(passed)).isTrue();
     }
@@ -183,7 +183,7 @@ class RecipesTest {
         var isFirstRead = new AtomicBoolean(true);
         var slow =
                 ClientOptions.of(endpoint)
-                        .withTimeout(TestCluster.PATIENCE)
+                        .withTimeout(TestCluster.TIMEOUT)
                         .withObserver(attempt -> {
                             if (attempt.failure().isEmpty() && isFirstRead.getAndSet(false)) {
                                 barrier.release();
@@ -193,7 +193,7 @@ class RecipesTest {
                         });
         var waiter = group.keep(BalsaClient.of(slow));
 
-        assertThat(waiter.recipes().barrier("a").await(TestCluster.PATIENCE)).isTrue();
+        assertThat(waiter.recipes().barrier("a").await(TestCluster.TIMEOUT)).isTrue();
     }
 
     @Test
@@ -291,8 +291,8 @@ class RecipesTest {
         assertThat(cache.get("a/1").orElseThrow().text()).isEqualTo("1");
 
         var elsewhere = keys.put("b", "1").origin().revision();
-        assertThat(cache.await(elsewhere, TestCluster.PATIENCE)).isTrue();
-        assertThat(cache.refresh(TestCluster.PATIENCE)).isTrue();
+        assertThat(cache.await(elsewhere, TestCluster.TIMEOUT)).isTrue();
+        assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
 
         proxy.cut();
         keys.delete("a/gone");
@@ -304,7 +304,7 @@ class RecipesTest {
         if (kind == ServerKind.ETCD) { // An old one reports progress ahead of its changes.
             TestCluster.await(() -> cache.get("a/2").isPresent());
         }
-        assertThat(cache.await(last, TestCluster.PATIENCE)).isTrue();
+        assertThat(cache.await(last, TestCluster.TIMEOUT)).isTrue();
         var state = cache.state();
         assertThat(state.revision()).isGreaterThanOrEqualTo(last);
         assertThat(List.copyOf(state.keyValues().values()))
@@ -321,7 +321,7 @@ class RecipesTest {
         cache.onChange(state -> {
             if (state.keyValues().isEmpty()) {
                 client.keys().put("a/1", "");
-                assertThat(cache.refresh(TestCluster.PATIENCE)).isTrue();
+                assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
             }
             sizes.add(state.keyValues().size());
         });

@@ -98,7 +98,7 @@ public final class Server implements AutoCloseable {
                     place(server.clientAddress),
                     place(server.peerAddress),
                     config.node().dataDirectory());
-            StartupWarnings.give(config, server.node);
+            StartupWarnings.logAll(config, server.node);
             server.leadIfAlone(config.node().id());
             return server;
         } catch (StartException | RuntimeException failure) {
@@ -173,7 +173,7 @@ public final class Server implements AutoCloseable {
     @Override
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
-            handOver();
+            transferLeadership();
             closeParts();
         }
     }
@@ -193,17 +193,17 @@ public final class Server implements AutoCloseable {
     /// Transfers leadership, so that the cluster need not wait for an election timeout. Requests
     /// that arrive meanwhile are forwarded to the new leader. Returns when the transfer has
     /// completed or failed.
-    private void handOver() {
+    private void transferLeadership() {
         var state = node.state();
         var isNeeded =
                 state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
-        if (!leadershipTransfer.handsOver() || !isNeeded || node.termination().isDone()) {
+        if (!leadershipTransfer.enabled() || !isNeeded || node.termination().isDone()) {
             return;
         }
         try {
             node.membership()
                     .transferLeadershipIfLeader()
-                    .get(leadershipTransfer.patienceNanos(), NANOSECONDS);
+                    .get(leadershipTransfer.timeoutNanos(), NANOSECONDS);
         } catch (ExecutionException failure) {
             LOG.info(
                     "leadership transfer failed: {}",

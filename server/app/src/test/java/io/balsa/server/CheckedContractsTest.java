@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 class CheckedContractsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final OpenResources parts = new OpenResources();
 
@@ -84,7 +84,7 @@ class CheckedContractsTest {
     }
 
     private ServerConfig config(boolean isChecked) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(folder));
+        var settings = new HashMap<>(TestMembers.settings(directory));
         settings.put("raft.check_contracts", Boolean.toString(isChecked));
         return ConfigReader.withoutFile(settings);
     }

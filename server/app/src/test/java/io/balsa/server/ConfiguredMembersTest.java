@@ -62,14 +62,14 @@ class ConfiguredMembersTest {
     @Test
     void writeFilesOfTheSizeTheyAreToldTo() throws Exception {
         var segmentBytes = 2 << 20;
-        var folder = members.folder();
+        var directory = members.directory();
         var _ =
                 members.alone(
                         Map.of(
-                                "node.data_dir", folder.toString(),
+                                "node.data_dir", directory.toString(),
                                 "raft.log_segment_bytes", Integer.toString(segmentBytes)));
 
-        try (var files = Files.list(folder.resolve("log"))) {
+        try (var files = Files.list(directory.resolve("log"))) {
             assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
         }
     }

@@ -57,19 +57,19 @@ class CorruptDataTest {
         var servers = members.startAll(settings);
         var leader = TestMembers.leader(servers);
         put(leader, "before");
-        var damaged = servers.indexOf(leader) == 0 ? 1 : 0;
+        var corrupt = servers.indexOf(leader) == 0 ? 1 : 0;
         TestMembers.await(() ->
-                servers.get(damaged).state().appliedIndex() > KEYS
-                        && hasSnapshot(settings, damaged));
-        servers.get(damaged).close();
-        var data = Path.of(settings.get(damaged).get("node.data_dir"));
+                servers.get(corrupt).state().appliedIndex() > KEYS
+                        && hasSnapshot(settings, corrupt));
+        servers.get(corrupt).close();
+        var data = Path.of(settings.get(corrupt).get("node.data_dir"));
         if (suffix.equals(".delta")) {
             addDelta(data.resolve(kind));
         }
         flipAByte(data.resolve(kind), suffix, 300_000);
         put(leader, "after");
 
-        var repaired = members.start(settings.get(damaged));
+        var repaired = members.start(settings.get(corrupt));
 
         TestMembers.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
         TestMembers.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
@@ -78,8 +78,8 @@ class CorruptDataTest {
 
     /// Members write deltas only for large stores. What this one holds does not matter, because it
     /// is to be damaged.
-    private static void addDelta(Path folder) throws IOException {
-        try (var snapshots = DiskSnapshots.open(FileDisk.open(folder))) {
+    private static void addDelta(Path directory) throws IOException {
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(directory))) {
             var base = requireNonNull(snapshots.newest());
             var last = new EntryId(base.last().term(), base.last().index() + 1);
             try (var draft = snapshots.extend(new SnapshotMetadata(last, base.membership()))) {
@@ -135,8 +135,8 @@ class CorruptDataTest {
     }
 
     private static boolean hasSnapshot(List<Map<String, String>> settings, int member) {
-        var folder = Path.of(settings.get(member).get("node.data_dir"), "snapshots");
-        return folder.toFile().list((_, name) -> name.endsWith(".snapshot")).length > 0;
+        var directory = Path.of(settings.get(member).get("node.data_dir"), "snapshots");
+        return directory.toFile().list((_, name) -> name.endsWith(".snapshot")).length > 0;
     }
 
     private void put(Server server, String prefix) {
@@ -152,8 +152,8 @@ class CorruptDataTest {
     }
 
     /// In the first file that has data there.
-    private static void flipAByte(Path folder, String suffix, long place) throws IOException {
-        try (var files = Files.list(folder)) {
+    private static void flipAByte(Path directory, String suffix, long place) throws IOException {
+        try (var files = Files.list(directory)) {
             var file =
                     files.filter(path -> path.toString().endsWith(suffix))
                             .filter(path -> path.toFile().length() > place)
@@ -171,7 +171,7 @@ class CorruptDataTest {
 
     @Test
     void aMemberWithoutOthersDoesNotStart() throws Exception {
-        var settings = TestMembers.settings(members.folder());
+        var settings = TestMembers.settings(members.directory());
         var server = members.start(settings);
         TestMembers.awaitLeader(server);
         put(server, "a");

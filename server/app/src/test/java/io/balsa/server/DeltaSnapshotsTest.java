@@ -30,7 +30,7 @@ class DeltaSnapshotsTest {
 
     @Test
     void holdWhatChangedUntilTheyAreMerged() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("snapshot.entries_max", "50");
         settings.put("snapshot.max_delta_chain", "3");
         var server = members.start(settings);
@@ -82,13 +82,13 @@ class DeltaSnapshotsTest {
                 .withMaxInboundMessageSize(64 << 20)
                 .range(all)
                 .getKvsList()
-                .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
+                .forEach(keyValue -> found.put(keyValue.getKey(), keyValue.getValue()));
         return found;
     }
 
     private static int files(Map<String, String> settings, String suffix) {
-        var folder = Path.of(settings.get("node.data_dir"), "snapshots");
-        return folder.toFile().list((_, name) -> name.endsWith(suffix)).length;
+        var directory = Path.of(settings.get("node.data_dir"), "snapshots");
+        return directory.toFile().list((_, name) -> name.endsWith(suffix)).length;
     }
 
     private static double metric(Server server, String name) {

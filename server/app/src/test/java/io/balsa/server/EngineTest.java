@@ -31,7 +31,7 @@ class EngineTest {
     private static final ByteString LARGE = ByteString.copyFrom(new byte[1 << 19]);
 
     /// More than a hundredth of the heap.
-    private static final long LARGE_PAIRS =
+    private static final long LARGE_KEYS =
             Runtime.getRuntime().maxMemory() / 100 / LARGE.size() + 1;
 
     @RegisterExtension final TestMembers members = new TestMembers();
@@ -59,7 +59,7 @@ class EngineTest {
 
     @Test
     void leavesNothingBehindWhenItIsNotUsedAnyMore() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("storage.engine", "rocksdb");
         var first = members.start(settings);
         TestMembers.awaitLeader(first);
@@ -112,7 +112,7 @@ class EngineTest {
         var grant = LeaseGrantRequest.newBuilder().setID(7).setTTL(3_600).build();
         var _ = LeaseGrpc.newBlockingStub(channel).leaseGrant(grant);
         var put = PutRequest.newBuilder().setValue(LARGE).setLease(7);
-        for (var i = 0; i < LARGE_PAIRS; i++) {
+        for (var i = 0; i < LARGE_KEYS; i++) {
             put.setKey(ByteString.copyFromUtf8("a" + i));
             var _ = KVGrpc.newBlockingStub(channel).put(put.build());
         }
@@ -126,7 +126,7 @@ class EngineTest {
         var all = range.setRangeEnd(ByteString.copyFromUtf8("b")).build();
         var one = range.setRangeEnd(ByteString.copyFromUtf8("a1")).build();
         var oneByOne = TxnRequest.newBuilder();
-        for (var i = 0; i < LARGE_PAIRS; i++) {
+        for (var i = 0; i < LARGE_KEYS; i++) {
             var key = ByteString.copyFromUtf8("a" + i);
             if (i % 2 == 0) {
                 oneByOne.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(key);

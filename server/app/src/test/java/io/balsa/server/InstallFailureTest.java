@@ -44,7 +44,7 @@ class InstallFailureTest {
     @Test
     void namesADeltaThatEndsInItsHeader() throws IOException {
         var state = new ExampleState();
-        assertThat(line(refusal(state, state.baseBytes() + 3)))
+        assertThat(line(rejection(state, state.baseBytes() + 3)))
                 .contains(
                         "error_key=SNAPSHOT_INSTALL_DELTA_DECODE", "snapshot_stage=decode_payload");
     }
@@ -52,7 +52,7 @@ class InstallFailureTest {
     @Test
     void namesADeltaThatEndsInAChange() throws IOException {
         var state = new ExampleState();
-        assertThat(line(refusal(state, state.snapshot().length - 3)))
+        assertThat(line(rejection(state, state.snapshot().length - 3)))
                 .contains(
                         "error_key=SNAPSHOT_INSTALL_DELTA_APPLY_DECODE",
                         "snapshot_stage=apply_delta");
@@ -63,7 +63,7 @@ class InstallFailureTest {
         assertThat(line(new DiskFullException("no room"))).doesNotContain("error_key");
     }
 
-    private static IOException refusal(ExampleState state, int bytes) {
+    private static IOException rejection(ExampleState state, int bytes) {
         var cutOff = new ByteArrayInputStream(state.snapshot(), 0, bytes);
         return catchIOException(() -> new KvStore().restore(cutOff));
     }

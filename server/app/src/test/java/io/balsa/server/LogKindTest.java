@@ -40,7 +40,7 @@ class LogKindTest {
             TestMembers.await(() ->
                     changed.state().logTrust() == LogTrust.PROVEN
                             && changed.state().appliedIndex() >= leader.state().commitIndex());
-            assertThat(folders(settings.get(i))).contains("log-rocksdb");
+            assertThat(directories(settings.get(i))).contains("log-rocksdb");
         }
         put(servers, "after");
         assertThat(count(TestMembers.leader(servers))).isEqualTo(5);
@@ -48,7 +48,7 @@ class LogKindTest {
 
     @Test
     void goesBackWithAllEntries() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put(KIND, "rocksdb");
         var first = members.start(settings);
         TestMembers.awaitLeader(first);
@@ -59,7 +59,7 @@ class LogKindTest {
         var second = members.start(settings);
         TestMembers.awaitLeader(second);
         assertThat(count(second)).isEqualTo(1);
-        assertThat(folders(settings)).contains("log").doesNotContain("log-rocksdb");
+        assertThat(directories(settings)).contains("log").doesNotContain("log-rocksdb");
     }
 
     private void put(List<Server> servers, String key) {
@@ -74,7 +74,7 @@ class LogKindTest {
         return KVGrpc.newBlockingStub(members.channel(server)).range(all.build()).getCount();
     }
 
-    private static List<String> folders(Map<String, String> settings) throws Exception {
+    private static List<String> directories(Map<String, String> settings) throws Exception {
         try (var files = Files.list(Path.of(settings.get("node.data_dir")))) {
             return files.map(file -> file.getFileName().toString()).toList();
         }

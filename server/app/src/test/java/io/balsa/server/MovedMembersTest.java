@@ -60,9 +60,9 @@ class MovedMembersTest {
         admin(leader).addLearner(learner.build());
         var cluster = ClusterGrpc.newBlockingStub(members.channel(leader));
 
-        var answer = cluster.memberUpdate(update(2, "http://127.0.0.1:2"));
+        var response = cluster.memberUpdate(update(2, "http://127.0.0.1:2"));
 
-        assertThat(answer.getMembers(1).getPeerURLsList()).containsExactly("http://127.0.0.1:2");
+        assertThat(response.getMembers(1).getPeerURLsList()).containsExactly("http://127.0.0.1:2");
         assertThat(leader.state().membership().addresses())
                 .containsEntry(MemberId.of(2), "127.0.0.1:2");
         assertThatThrownBy(() -> cluster.memberUpdate(update(3, "http://127.0.0.1:3")))
@@ -124,7 +124,7 @@ class MovedMembersTest {
         insist(rest, leader -> leader.remove(remove));
         var joining = new HashMap<>(settings.getLast());
         joining.put("node.node_id", "4");
-        joining.put("node.data_dir", members.folder().toString());
+        joining.put("node.data_dir", members.directory().toString());
         joining.put("cluster.join", "true");
         joining.merge("cluster.peers", "3=" + lost, (others, old) -> others + "," + old);
         var _ = members.start(joining);

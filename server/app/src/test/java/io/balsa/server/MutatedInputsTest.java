@@ -64,9 +64,9 @@ class MutatedInputsTest {
             ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     private final SplittableRandom random = new SplittableRandom(1);
-    private int refusals;
+    private int rejections;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// Reads on the calling thread, and refuses with an [IOException].
     @FunctionalInterface
@@ -85,7 +85,7 @@ class MutatedInputsTest {
         check(
                 Arrays.copyOf(out.toByteArray(), out.size() - CHECKSUM_BYTES),
                 input -> {
-                    var file = Files.write(folder.resolve("backup"), input);
+                    var file = Files.write(directory.resolve("backup"), input);
                     try (var backup =
                             SnapshotFile.open(
                                     file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL)) {
@@ -203,7 +203,7 @@ class MutatedInputsTest {
                         .isLessThanOrEqualTo(bytesMax);
             }
         }
-        assertThat(refusals).isPositive();
+        assertThat(rejections).isPositive();
     }
 
     private long allocatedBytes(byte[] input, Decoder decoder) {
@@ -211,7 +211,7 @@ class MutatedInputsTest {
         try {
             decoder.read(input);
         } catch (IOException _) {
-            refusals++;
+            rejections++;
         }
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }

@@ -38,7 +38,7 @@ class RejectedVotesTest {
         var server = members.alone();
         var earlier = server.state().term() - 1;
         assertThat(earlier).isPositive();
-        assertThat(refused(server)).isZero();
+        assertThat(rejected(server)).isZero();
         var request = new Message.RequestVote(earlier, EntryId.NONE, false);
         var asked = Map.of(ASKED, server.peerAddress().peerAddress());
         var here = PeerAddress.parse("127.0.0.1:0");
@@ -53,7 +53,7 @@ class RejectedVotesTest {
 
             TestMembers.await(() -> {
                 link.send(ASKED, new PeerMessage.Protocol(request, List.of()));
-                return refused(server) > 0;
+                return rejected(server) > 0;
             });
         }
     }
@@ -63,7 +63,7 @@ class RejectedVotesTest {
         return ClusterId.of(ConfigReader.withoutFile(TestMembers.settings(Path.of("data"))));
     }
 
-    private double refused(Server server) {
+    private double rejected(Server server) {
         var start = "raft_vote_requests_total{granted=\"false\"";
         try {
             return http.get(server, "/metrics")

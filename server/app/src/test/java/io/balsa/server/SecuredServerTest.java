@@ -48,7 +48,7 @@ class SecuredServerTest {
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private TlsFiles anonymous = new TlsFiles(null, null);
@@ -57,14 +57,14 @@ class SecuredServerTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        var files = new TestCertificates(folder);
+        var files = new TestCertificates(directory);
         tls = new HashMap<>(files.settings("tls", "server"));
         files.settings("tls", "client");
         files.token(TOKEN);
         anonymous = new TlsFiles(null, files.authorities());
         var own =
                 new TlsFiles.CertificateAndKey(
-                        folder.resolve("client.pem"), folder.resolve("client-key.pem"));
+                        directory.resolve("client.pem"), directory.resolve("client-key.pem"));
         known = new TlsFiles(own, files.authorities());
     }
 
@@ -77,14 +77,14 @@ class SecuredServerTest {
 
     @Test
     void letsWhoSendsTheTokenLookAfterTheGroup() throws Exception {
-        tls.put("admin.token_file", folder.resolve("token").toString());
+        tls.put("admin.token_file", directory.resolve("token").toString());
         var server = members.alone(tls);
 
         for (var target : List.of("/admin/init", "/admin/change-membership", "/init")) {
-            var refused = post(server, target, anonymous, "");
-            assertThat(refused.statusCode()).as(target).isEqualTo(401);
-            assertThat(refused.headers().firstValue("www-authenticate")).hasValue("Bearer");
-            assertThat(refused.body())
+            var rejected = post(server, target, anonymous, "");
+            assertThat(rejected.statusCode()).as(target).isEqualTo(401);
+            assertThat(rejected.headers().firstValue("www-authenticate")).hasValue("Bearer");
+            assertThat(rejected.body())
                     .contains("send \\\"Authorization: Bearer TOKEN\\\"", "admin.token_file");
             var wrong = post(server, target, anonymous, "Bearer " + TOKEN + "0");
             assertThat(wrong.statusCode()).isEqualTo(401);
@@ -97,7 +97,7 @@ class SecuredServerTest {
 
     @Test
     void guardsTheAdminServiceInTheSameWay() throws Exception {
-        tls.put("admin.token_file", folder.resolve("token").toString());
+        tls.put("admin.token_file", directory.resolve("token").toString());
         var server = members.alone(tls);
         var admin = admin(server, anonymous);
 
@@ -105,8 +105,8 @@ class SecuredServerTest {
         assertThatThrownBy(() -> admin.snapshot(SnapshotRequest.getDefaultInstance()))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
-                        refused -> {
-                            var status = refused.getStatus();
+                        rejected -> {
+                            var status = rejected.getStatus();
                             assertThat(status.getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
                             assertThat(status.getDescription()).contains("Bearer TOKEN");
                         });
@@ -130,9 +130,9 @@ class SecuredServerTest {
         tls.put("admin.client_cert_auth", "true");
         var server = members.alone(tls);
 
-        var refused = post(server, "/admin/init", anonymous, "Bearer " + TOKEN);
-        assertThat(refused.statusCode()).isEqualTo(401);
-        assertThat(refused.body()).contains("show a client certificate");
+        var rejected = post(server, "/admin/init", anonymous, "Bearer " + TOKEN);
+        assertThat(rejected.statusCode()).isEqualTo(401);
+        assertThat(rejected.body()).contains("show a client certificate");
         assertThat(post(server, "/admin/init", known, "").statusCode()).isNotEqualTo(401);
         assertThat(
                         admin(server, known)

@@ -37,21 +37,21 @@ class ServerTest {
 
     @Test
     void endsWhenItIsClosedAndGivesBackItsPortsAndItsFolder() throws Exception {
-        var folder = members.folder();
-        var server = members.start(TestMembers.settings(folder));
+        var directory = members.directory();
+        var server = members.start(TestMembers.settings(directory));
         server.close();
 
         assertThat(server.termination()).succeedsWithin(60, TimeUnit.SECONDS);
         assertThatThrownBy(() -> connect(server.clientAddress())).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> connect(server.peerAddress())).isInstanceOf(IOException.class);
-        var again = members.start(TestMembers.settings(folder));
+        var again = members.start(TestMembers.settings(directory));
         TestMembers.awaitLeader(again);
         assertThat(again.state().term()).isGreaterThan(1);
     }
 
     @Test
     void waitsForOthersUnlessItIsToldToFoundACluster() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
 
         var server = members.start(settings);
@@ -65,7 +65,7 @@ class ServerTest {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var address = "127.0.0.1:" + taken.getLocalPort();
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
-                var settings = new HashMap<>(TestMembers.settings(members.folder()));
+                var settings = new HashMap<>(TestMembers.settings(members.directory()));
                 settings.put(key, address);
 
                 assertThatThrownBy(() -> members.start(settings))
@@ -80,21 +80,21 @@ class ServerTest {
 
     @Test
     void leavesNothingBehindWhenItCannotStart() throws Exception {
-        var folder = members.folder();
+        var directory = members.directory();
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var settings = new HashMap<>(TestMembers.settings(folder));
+            var settings = new HashMap<>(TestMembers.settings(directory));
             settings.put("http.listen_addr", "127.0.0.1:" + taken.getLocalPort());
             assertThatThrownBy(() -> members.start(settings)).isInstanceOf(StartException.class);
         }
 
-        TestMembers.awaitLeader(members.start(TestMembers.settings(folder)));
+        TestMembers.awaitLeader(members.start(TestMembers.settings(directory)));
     }
 
     @Test
     void saysWhichAddressIsNotThisMachines() throws Exception {
         for (var nowhere : new String[] {"192.0.2.1:0", "no-such-host.invalid:0"}) {
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
-                var settings = new HashMap<>(TestMembers.settings(members.folder()));
+                var settings = new HashMap<>(TestMembers.settings(members.directory()));
                 settings.put(key, nowhere);
 
                 assertThatThrownBy(() -> members.start(settings))
@@ -107,34 +107,34 @@ class ServerTest {
 
     @Test
     void refusesTheFolderOfAnotherMemberOrCluster() throws Exception {
-        var folder = members.folder();
-        members.start(TestMembers.settings(folder)).close();
+        var directory = members.directory();
+        members.start(TestMembers.settings(directory)).close();
 
-        refuses(folder.toString(), Map.of("node.node_id", "2"), "belongs to");
-        refuses(folder.toString(), Map.of("cluster.name", "other"), "belongs to cluster");
+        refuses(directory.toString(), Map.of("node.node_id", "2"), "belongs to");
+        refuses(directory.toString(), Map.of("cluster.name", "other"), "belongs to cluster");
     }
 
     @Test
     void refusesAFolderThatIsInUse() throws Exception {
-        var folder = members.folder();
-        members.start(TestMembers.settings(folder));
+        var directory = members.directory();
+        members.start(TestMembers.settings(directory));
 
-        refuses(folder.toString(), Map.of(), "is in use");
+        refuses(directory.toString(), Map.of(), "is in use");
     }
 
     @Test
     void refusesAFolderOfAnotherFormat() throws Exception {
-        var folder = members.folder();
-        members.start(TestMembers.settings(folder)).close();
-        var format = folder.resolve("FORMAT");
+        var directory = members.directory();
+        members.start(TestMembers.settings(directory)).close();
+        var format = directory.resolve("FORMAT");
         Files.writeString(format, Files.readString(format).replace("version = 1", "version = 9"));
 
-        refuses(folder.toString(), Map.of(), "version 9");
+        refuses(directory.toString(), Map.of(), "version 9");
     }
 
     @Test
     void refusesAFolderThatCannotBeWritten() throws Exception {
-        var file = Files.createFile(members.folder().resolve("file"));
+        var file = Files.createFile(members.directory().resolve("file"));
 
         refuses(file.resolve("data").toString(), Map.of(), "cannot use the data directory");
         refuses(file.toString(), Map.of(), "cannot use the data directory");
@@ -143,7 +143,7 @@ class ServerTest {
 
     @Test
     void tellsAllThatIsMissingBeforeItStarts() throws Exception {
-        var file = Files.createFile(members.folder().resolve("file"));
+        var file = Files.createFile(members.directory().resolve("file"));
         try (var peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var clients = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var settings = new HashMap<>(TestMembers.settings(file));
@@ -170,7 +170,7 @@ class ServerTest {
 
     @Test
     void comesBackAlthoughItsConfigurationListsOtherMembersByNow() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var port = "127.0.0.1:" + FreePorts.one();
         settings.put("node.listen_addr", port);
         var first = members.start(settings);
@@ -186,7 +186,7 @@ class ServerTest {
 
     @Test
     void handsLeadershipOverBeforeItEnds() throws Exception {
-        var servers = members.threeThatAreSlowToGiveUp();
+        var servers = members.threeWithSlowStepDown();
         var leader =
                 servers.stream()
                         .filter(server -> server.state().role() instanceof Role.Leader)
@@ -229,9 +229,9 @@ class ServerTest {
         assertThat(ClusterId.of(ConfigReader.withoutFile(other))).isNotEqualTo(id);
     }
 
-    private void refuses(String folder, Map<String, String> more, String why) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
-        settings.put("node.data_dir", folder);
+    private void refuses(String directory, Map<String, String> more, String why) throws Exception {
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        settings.put("node.data_dir", directory);
         settings.putAll(more);
 
         assertThatThrownBy(() -> members.start(settings))

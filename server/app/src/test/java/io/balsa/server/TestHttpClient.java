@@ -41,11 +41,11 @@ public final class TestHttpClient implements AfterEachCallback {
         return ok(post(server, target, body));
     }
 
-    private static JsonNode ok(String answer) throws Exception {
-        if (!answer.startsWith("200 ")) {
-            throw new AssertionError(answer);
+    private static JsonNode ok(String response) throws Exception {
+        if (!response.startsWith("200 ")) {
+            throw new AssertionError(response);
         }
-        return JSON.readTree(answer.substring(4));
+        return JSON.readTree(response.substring(4));
     }
 
     public HttpResponse<String> send(

@@ -38,7 +38,7 @@ public final class TestMembers implements AfterEachCallback {
     public static final Map<String, String> LONGER_LEASES =
             Map.of("raft.election_timeout_ms", "4000");
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -51,7 +51,7 @@ public final class TestMembers implements AfterEachCallback {
 
     /// The same, with additional settings.
     public Server alone(Map<String, String> more) throws Exception {
-        var settings = new HashMap<>(settings(folder()));
+        var settings = new HashMap<>(settings(directory()));
         settings.putAll(more);
         var server = start(settings);
         awaitLeader(server);
@@ -60,11 +60,11 @@ public final class TestMembers implements AfterEachCallback {
     }
 
     /// The settings of a single member on any free ports.
-    public static Map<String, String> settings(Path folder) {
+    public static Map<String, String> settings(Path directory) {
         return Map.of(
                 "raft.check_contracts", "true",
                 "node.listen_addr", "127.0.0.1:0",
-                "node.data_dir", folder.toString(),
+                "node.data_dir", directory.toString(),
                 "http.listen_addr", "127.0.0.1:0",
                 "cluster.bootstrap", "true");
     }
@@ -76,7 +76,7 @@ public final class TestMembers implements AfterEachCallback {
 
     /// The same, but a leader without a quorum continues for some seconds, so that a request can
     /// reach it on any machine.
-    public List<Server> threeThatAreSlowToGiveUp() throws Exception {
+    public List<Server> threeWithSlowStepDown() throws Exception {
         return three(Map.of("raft.election_timeout_ms", "5000"));
     }
 
@@ -133,7 +133,7 @@ public final class TestMembers implements AfterEachCallback {
                             .filter(other -> other != self)
                             .mapToObj(other -> other + "=127.0.0.1:" + ports.get(other - 1))
                             .collect(Collectors.joining(","));
-            var settings = new HashMap<>(settings(folder()));
+            var settings = new HashMap<>(settings(directory()));
             settings.put("node.node_id", Integer.toString(id));
             settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
             settings.put("http.listen_addr", "127.0.0.1:" + ports.get(id + 2));
@@ -147,7 +147,7 @@ public final class TestMembers implements AfterEachCallback {
     /// The settings of a member that joins the group of `first` with this id and peer address.
     public Map<String, String> joining(long id, String address, List<Server> first)
             throws IOException {
-        var settings = new HashMap<>(settings(folder()));
+        var settings = new HashMap<>(settings(directory()));
         settings.put("node.node_id", Long.toString(id));
         settings.put("node.listen_addr", address);
         settings.put("cluster.bootstrap", "false");
@@ -183,10 +183,10 @@ public final class TestMembers implements AfterEachCallback {
     }
 
     /// A new folder for data.
-    public Path folder() throws IOException {
-        var folder = Files.createTempDirectory("balsa-test-");
-        open.addLast(() -> delete(folder));
-        return folder;
+    public Path directory() throws IOException {
+        var directory = Files.createTempDirectory("balsa-test-");
+        open.addLast(() -> delete(directory));
+        return directory;
     }
 
     public static void awaitLeader(Server server) {
@@ -207,15 +207,15 @@ public final class TestMembers implements AfterEachCallback {
     public static void await(BooleanSupplier condition) {
         var start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
+            if (System.nanoTime() - start > TIMEOUT_NANOS) {
                 throw new AssertionError("it did not become true in time");
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (var paths = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (var paths = Files.walk(directory)) {
             for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }

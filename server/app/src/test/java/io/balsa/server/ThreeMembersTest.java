@@ -80,20 +80,20 @@ class ThreeMembersTest {
     /// that it has no quorum, it refuses further writes, and these have certainly not happened.
     @Test
     void sayWhetherAWriteMayHaveHappenedWhenThereIsNoQuorum() throws Exception {
-        var servers = members.threeThatAreSlowToGiveUp();
+        var servers = members.threeWithSlowStepDown();
         var leader = TestMembers.leader(servers);
         put(leader, "warm", "up");
         servers.stream().filter(server -> server != leader).forEach(Server::close);
 
         var unknown = post(leader, "/kv/a");
         TestMembers.await(() -> leader.state().leader() == null);
-        var refused = post(leader, "/kv/b");
+        var rejected = post(leader, "/kv/b");
         var grpc = KVGrpc.newFutureStub(members.channel(leader)).put(request("c", "1"));
 
         assertThat(unknown.get(60, TimeUnit.SECONDS).statusCode()).isEqualTo(504);
         assertThat(unknown.join().body()).endsWith("\"may_have_happened\":true}");
-        assertThat(refused.get(60, TimeUnit.SECONDS).statusCode()).isEqualTo(503);
-        assertThat(refused.join().body()).endsWith("\"may_have_happened\":false}");
+        assertThat(rejected.get(60, TimeUnit.SECONDS).statusCode()).isEqualTo(503);
+        assertThat(rejected.join().body()).endsWith("\"may_have_happened\":false}");
         assertThatThrownBy(() -> grpc.get(60, TimeUnit.SECONDS))
                 .hasMessageEndingWith("UNAVAILABLE: etcdserver: no leader");
     }

@@ -173,9 +173,9 @@ class TracingTest {
     private void write(Server server, String color) {
         TestMembers.await(() -> {
             try {
-                var answer =
+                var response =
                         http.send(server, "POST", "/kv/color", color, "traceparent", nextTrace());
-                return answer.statusCode() == 200;
+                return response.statusCode() == 200;
             } catch (Exception failure) {
                 throw new IllegalStateException(failure);
             }
@@ -199,7 +199,7 @@ class TracingTest {
     }
 
     private Server alone(Map<String, String> more) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.putAll(more);
         var server = start(settings, true);
         TestMembers.awaitLeader(server);

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /// test.
 public class TestCluster implements AfterEachCallback {
     /// A timeout that is generous enough for a busy machine.
-    public static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
@@ -43,7 +43,7 @@ public class TestCluster implements AfterEachCallback {
     public Server alone(Map<String, String> more) throws Exception {
         var settings = new HashMap<>(more);
         settings.put("node.listen_addr", "127.0.0.1:0");
-        settings.put("node.data_dir", folder().toString());
+        settings.put("node.data_dir", directory().toString());
         settings.put("http.listen_addr", "127.0.0.1:0");
         settings.put("cluster.bootstrap", "true");
         return start(settings);
@@ -71,7 +71,7 @@ public class TestCluster implements AfterEachCallback {
             var settings = new HashMap<String, String>();
             settings.put("node.node_id", "" + self);
             settings.put("node.listen_addr", "127.0.0.1:" + ports.get(self - 1));
-            settings.put("node.data_dir", folder().toString());
+            settings.put("node.data_dir", directory().toString());
             settings.put("http.listen_addr", "127.0.0.1:0");
             settings.put("raft.check_contracts", "true");
             settings.put("raft.heartbeat_interval_ms", "100");
@@ -150,16 +150,16 @@ public class TestCluster implements AfterEachCallback {
         return "127.0.0.1:" + FreePorts.one();
     }
 
-    private Path folder() throws IOException {
-        var folder = Files.createTempDirectory("balsa-test-");
+    private Path directory() throws IOException {
+        var directory = Files.createTempDirectory("balsa-test-");
         open.addLast(() -> {
-            try (var paths = Files.walk(folder)) {
+            try (var paths = Files.walk(directory)) {
                 for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(path);
                 }
             }
         });
-        return folder;
+        return directory;
     }
 
     @Override

@@ -26,20 +26,20 @@ final class BackupConfigReader {
     @Nullable Schedule schedule() {
         var interval = positive("interval_secs", DAY_SECONDS, INTERVAL_SECONDS_MAX);
         var kept = (int) positive("keep", KEPT, KEPT_MAX);
-        var folder = settings.text("backup.dir", "");
-        if (folder.isBlank()) {
+        var directory = settings.text("backup.dir", "");
+        if (directory.isBlank()) {
             return null;
         }
         try {
-            return new Schedule(Path.of(folder), Duration.ofSeconds(interval), kept);
-        } catch (InvalidPathException broken) {
-            settings.complain("backup.dir", "dir is not a valid path: " + broken.getMessage());
+            return new Schedule(Path.of(directory), Duration.ofSeconds(interval), kept);
+        } catch (InvalidPathException invalid) {
+            settings.addError("backup.dir", "dir is not a valid path: " + invalid.getMessage());
             return null;
         }
     }
 
-    private long positive(String key, long otherwise, long max) {
+    private long positive(String key, long defaultValue, long max) {
         return settings.number(
-                "backup." + key, otherwise, new Bounds(1, max, key + " must be greater than 0"));
+                "backup." + key, defaultValue, new Bounds(1, max, key + " must be greater than 0"));
     }
 }

@@ -143,17 +143,17 @@ public final class ConfigReader {
 
     private Path dataDirectory(long id) {
         var key = "node.data_dir";
-        var usual = "./data/node_" + id;
-        var folder = settings.text(key, usual);
-        if (folder.isBlank()) {
-            settings.complain(key, "data_dir cannot be empty");
-            return Path.of(usual);
+        var defaults = "./data/node_" + id;
+        var directory = settings.text(key, defaults);
+        if (directory.isBlank()) {
+            settings.addError(key, "data_dir cannot be empty");
+            return Path.of(defaults);
         }
         try {
-            return Path.of(folder);
-        } catch (InvalidPathException broken) {
-            settings.complain(key, "data_dir is not a valid path: " + broken.getMessage());
-            return Path.of(usual);
+            return Path.of(directory);
+        } catch (InvalidPathException invalid) {
+            settings.addError(key, "data_dir is not a valid path: " + invalid.getMessage());
+            return Path.of(defaults);
         }
     }
 
@@ -161,7 +161,7 @@ public final class ConfigReader {
         var enabled = settings.flag("http.enabled", true);
         var listen = clientAddress(enabled);
         if (listen.port() != 0 && listen.equals(node.listen())) {
-            settings.complain(
+            settings.addError(
                     "http.listen_addr",
                     "http.listen_addr must differ from node.listen_addr: clients and"
                             + " peers use separate ports");
@@ -179,7 +179,7 @@ public final class ConfigReader {
                     addresses.add(Address.parse(host.strip() + ":" + listen.port()));
                 }
             } catch (IllegalArgumentException _) {
-                settings.complain(
+                settings.addError(
                         key,
                         ("%s must list hosts without a port, such as 127.0.0.1 or [::1],"
                                         + " not \"%s\"")
@@ -187,7 +187,7 @@ public final class ConfigReader {
             }
         }
         if (!addresses.isEmpty() && (listen.port() == 0 || listen.isWildcard())) {
-            settings.complain(
+            settings.addError(
                     key, key + " requires a specific host and a fixed port in http.listen_addr");
         }
         return List.copyOf(addresses);
@@ -201,7 +201,7 @@ public final class ConfigReader {
             if (HOST.matcher(host).matches()) {
                 hosts.add(host);
             } else if (!host.isEmpty()) {
-                settings.complain(
+                settings.addError(
                         key,
                         ("%s must list host names without a port, such as etcd.example.com"
                                         + " or *.example.com, or *, not \"%s\"")
@@ -218,7 +218,7 @@ public final class ConfigReader {
             if (ORIGIN.matcher(origin.strip()).matches()) {
                 origins.add(origin.strip());
             } else if (!origin.isBlank()) {
-                settings.complain(
+                settings.addError(
                         key,
                         ("%s must list origins such as https://example.com, or *, not" + " \"%s\"")
                                 .formatted(key, origin.strip()));
@@ -239,15 +239,15 @@ public final class ConfigReader {
                         "http.listen_addr cannot be empty");
         var closer = settings.layer("http.port").compareTo(settings.layer("http.listen_addr"));
         if (closer == 0 && settings.has("http.port") && listen.port() != port) {
-            settings.complain(
+            settings.addError(
                     "http.port",
                     ("http.port is %d, but http.listen_addr is %s: set only one of" + " them")
                             .formatted(port, listen));
         }
         var address = closer > 0 ? listen.withPort(port) : listen;
         var decisive = closer > 0 ? "http.port" : "http.listen_addr";
-        settings.tell("http.port", Integer.toString(address.port()), decisive);
-        settings.tell("http.listen_addr", "\"%s\"".formatted(address), decisive);
+        settings.recordValue("http.port", Integer.toString(address.port()), decisive);
+        settings.recordValue("http.listen_addr", "\"%s\"".formatted(address), decisive);
         return address;
     }
 
@@ -257,12 +257,12 @@ public final class ConfigReader {
         var isJoining = settings.flag("cluster.join", false);
         var peers = new PeerListReader(settings, node, isJoining).peers();
         if (isJoining && bootstrap) {
-            settings.complain(
+            settings.addError(
                     "cluster.join",
                     "cluster.join and cluster.bootstrap are mutually exclusive: a"
                             + " member either bootstraps a cluster or joins one");
         } else if (isJoining && peers.isEmpty()) {
-            settings.complain(
+            settings.addError(
                     "cluster.join",
                     "cluster.join requires the initial members of the cluster: list"
                             + " them under [[cluster.peers]]");
@@ -273,18 +273,18 @@ public final class ConfigReader {
     private @Nullable Long clusterId(boolean isJoining) {
         var key = "cluster.id";
         if (!settings.has(key)) {
-            settings.tell(key, "");
+            settings.recordValue(key, "");
             return null;
         }
         var digits = settings.text(key, "0");
         if (!digits.matches("\\p{XDigit}{1,16}")) {
-            settings.complain(
+            settings.addError(
                     key,
                     "cluster.id must be 1 to 16 hexadecimal digits, not \"%s\"".formatted(digits));
             return null;
         }
         if (!isJoining) {
-            settings.complain(key, "cluster.id applies only to a joining member: set cluster.join");
+            settings.addError(key, "cluster.id applies only to a joining member: set cluster.join");
         }
         return Long.parseUnsignedLong(digits, 16);
     }

@@ -18,7 +18,7 @@ final class HistoryConfigReader {
     }
 
     Retention retention() {
-        var seconds = orForEver("retention_secs", SECONDS_MAX);
+        var seconds = orUnlimited("retention_secs", SECONDS_MAX);
         var percent =
                 settings.number(
                         "history.heap_percent",
@@ -26,12 +26,12 @@ final class HistoryConfigReader {
                         new Bounds(1, HEAP_PERCENT_MAX, "heap_percent must be greater than 0"));
         return new Retention(
                 SECONDS.toNanos(seconds),
-                orForEver("retention_revisions", LimitConfigReader.BYTES_MAX),
+                orUnlimited("retention_revisions", LimitConfigReader.BYTES_MAX),
                 percent * (Runtime.getRuntime().maxMemory() / 100));
     }
 
     /// 0 means unlimited.
-    private long orForEver(String key, long max) {
+    private long orUnlimited(String key, long max) {
         var bounds = new Bounds(0, max, key + " cannot be negative; 0 means unlimited");
         var number = settings.number("history." + key, 0, bounds);
         return number == 0 ? Long.MAX_VALUE : number;

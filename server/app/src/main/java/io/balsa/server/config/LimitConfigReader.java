@@ -38,17 +38,17 @@ final class LimitConfigReader {
 
     /// @param engine determines the default storage quota
     Limits limits(Engine engine) {
-        var usual = KvLimits.DEFAULT;
-        var request = count("request_bytes_max", usual.requestBytesMax());
+        var defaults = KvLimits.DEFAULT;
+        var request = count("request_bytes_max", defaults.requestBytesMax());
         var requests =
                 new KvLimits(
                         request,
                         count("key_bytes_max", request),
                         count("value_bytes_max", request),
-                        count("txn_operations_max", usual.operationsMax()),
+                        count("txn_operations_max", defaults.operationsMax()),
                         new WorkLimits(
-                                count("txn_keys_max", (int) usual.work().transactionKeysMax()),
-                                bytes("response_bytes_max", usual.work().responseBytesMax())));
+                                count("txn_keys_max", (int) defaults.work().transactionKeysMax()),
+                                bytes("response_bytes_max", defaults.work().responseBytesMax())));
         return new Limits(
                 requests,
                 port(),
@@ -58,31 +58,31 @@ final class LimitConfigReader {
     }
 
     private ClientPortLimits port() {
-        var usual = ClientPortLimits.defaults();
-        var patience = usual.patience();
+        var defaults = ClientPortLimits.defaults();
+        var timeouts = defaults.timeouts();
         return new ClientPortLimits(
-                count("connections_max", usual.connectionsMax()),
-                count("calls_per_connection_max", usual.callsPerConnectionMax()),
-                count("http_head_bytes_max", usual.httpHeadBytesMax()),
-                usual.httpBodyBytesMax(),
-                usual.grpcMessageBytesMax(),
+                count("connections_max", defaults.connectionsMax()),
+                count("calls_per_connection_max", defaults.callsPerConnectionMax()),
+                count("http_head_bytes_max", defaults.httpHeadBytesMax()),
+                defaults.httpBodyBytesMax(),
+                defaults.grpcMessageBytesMax(),
                 Memory.ofHeap(
                         percent("request_heap_percent", Memory.REQUEST_HEAP_PERCENT),
                         percent("response_heap_percent", Memory.ANSWER_HEAP_PERCENT)),
                 new Timeouts(
-                        millis("handshake_timeout_ms", patience.handshakeNanosMax()),
-                        millis("request_timeout_ms", patience.requestNanosMax()),
-                        millis("response_timeout_ms", patience.answerNanosMax()),
-                        patience.drainNanosMax()));
+                        millis("handshake_timeout_ms", timeouts.handshakeNanosMax()),
+                        millis("request_timeout_ms", timeouts.requestNanosMax()),
+                        millis("response_timeout_ms", timeouts.answerNanosMax()),
+                        timeouts.drainNanosMax()));
     }
 
     private WatchLimits watches(long responseBytesMax) {
-        var usual = WatchLimits.DEFAULT;
+        var defaults = WatchLimits.DEFAULT;
         return new WatchLimits(
                 WatchLimits.ofHeap(percent("watch_heap_percent", WatchLimits.HEAP_PERCENT)),
-                count("watches_per_connection_max", usual.connectionWatchesMax()),
+                count("watches_per_connection_max", defaults.connectionWatchesMax()),
                 Math.min(responseBytesMax, 1 << 30),
-                millis("watch_progress_interval_ms", usual.progressIntervalNanos()));
+                millis("watch_progress_interval_ms", defaults.progressIntervalNanos()));
     }
 
     /// 0 selects the default: a share of the heap, or a fixed size for the on-disk engine.
@@ -98,38 +98,38 @@ final class LimitConfigReader {
         };
     }
 
-    private int percent(String key, int otherwise) {
-        return (int) limit(key, otherwise, HEAP_PERCENT_MAX);
+    private int percent(String key, int defaultValue) {
+        return (int) limit(key, defaultValue, HEAP_PERCENT_MAX);
     }
 
-    private long millis(String key, long otherwise) {
-        return MILLISECONDS.toNanos(limit(key, NANOSECONDS.toMillis(otherwise), MILLIS_MAX));
+    private long millis(String key, long defaultValue) {
+        return MILLISECONDS.toNanos(limit(key, NANOSECONDS.toMillis(defaultValue), MILLIS_MAX));
     }
 
     private NodeLimits member() {
-        var usual = NodeLimits.DEFAULT;
+        var defaults = NodeLimits.DEFAULT;
         return new NodeLimits(
-                usual.commandBytesMax(),
-                count("inbox_requests_max", usual.inboxRequestsMax()),
-                bytes("inbox_request_bytes_max", usual.inboxRequestBytesMax()),
-                count("inbox_messages_max", usual.inboxMessagesMax()),
-                bytes("inbox_message_bytes_max", usual.inboxMessageBytesMax()),
-                count("reads_max", usual.readsMax()),
-                bytes("entry_cache_bytes_max", usual.entryCacheBytesMax()),
-                bytes("unapplied_bytes_max", usual.unappliedBytesMax()),
-                usual.requestTimeoutNanos());
+                defaults.commandBytesMax(),
+                count("inbox_requests_max", defaults.inboxRequestsMax()),
+                bytes("inbox_request_bytes_max", defaults.inboxRequestBytesMax()),
+                count("inbox_messages_max", defaults.inboxMessagesMax()),
+                bytes("inbox_message_bytes_max", defaults.inboxMessageBytesMax()),
+                count("reads_max", defaults.readsMax()),
+                bytes("entry_cache_bytes_max", defaults.entryCacheBytesMax()),
+                bytes("unapplied_bytes_max", defaults.unappliedBytesMax()),
+                defaults.requestTimeoutNanos());
     }
 
-    int count(String key, int otherwise) {
-        return (int) limit(key, otherwise, COUNT_MAX);
+    int count(String key, int defaultValue) {
+        return (int) limit(key, defaultValue, COUNT_MAX);
     }
 
-    long bytes(String key, long otherwise) {
-        return limit(key, otherwise, BYTES_MAX);
+    long bytes(String key, long defaultValue) {
+        return limit(key, defaultValue, BYTES_MAX);
     }
 
-    private long limit(String key, long otherwise, long max) {
+    private long limit(String key, long defaultValue, long max) {
         var bounds = new Bounds(1, max, key + " must be greater than 0");
-        return settings.number("limits." + key, otherwise, bounds);
+        return settings.number("limits." + key, defaultValue, bounds);
     }
 }

@@ -33,7 +33,7 @@ public final class Overrides {
                             "logging.level", "LOG_LEVEL"));
 
     /// The variables that Kubernetes injects for each Service, which may be named balsa.
-    private static final Pattern OF_A_SERVICE =
+    private static final Pattern KUBERNETES_SERVICE =
             Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT(_\\d+_.*)?)");
 
     private final Map<String, Given> options = new LinkedHashMap<>();
@@ -120,7 +120,7 @@ public final class Overrides {
         }
         for (var name : variables.keySet()) {
             var isOurs = sections.stream().anyMatch(name::startsWith);
-            if (isOurs && !names.contains(name) && !OF_A_SERVICE.matcher(name).matches()) {
+            if (isOurs && !names.contains(name) && !KUBERNETES_SERVICE.matcher(name).matches()) {
                 unknown.put(name, SpellingSuggestions.unknown("variable", name, names));
             }
         }

@@ -49,11 +49,11 @@ final class PeerListReader {
             var zero = "cluster.peers.node_id must be greater than 0";
             var id = settings.number(table + ".node_id", 0, new Bounds(1, Long.MAX_VALUE, zero));
             if (!settings.has(table + ".node_id")) {
-                settings.complain(table, zero);
+                settings.addError(table, zero);
             }
             var address = settings.address(table + ".addr", NOWHERE, NO_ADDRESS);
             if (!settings.has(table + ".addr")) {
-                settings.complain(table, NO_ADDRESS);
+                settings.addError(table, NO_ADDRESS);
             }
             var empty = "cluster.peers.client_addr cannot be empty";
             var hasClient = settings.has(table + ".client_addr");
@@ -66,7 +66,7 @@ final class PeerListReader {
     }
 
     private void readList(String list) {
-        settings.tell(KEY, "\"%s\"".formatted(list));
+        settings.recordValue(KEY, "\"%s\"".formatted(list));
         for (var item : list.split(",", -1)) {
             listed++;
             var equals = item.indexOf('=');
@@ -76,10 +76,10 @@ final class PeerListReader {
                 if (id > 0) {
                     add(KEY, id, address, null);
                 } else {
-                    settings.complain(KEY, "cluster.peers.node_id must be greater than 0");
+                    settings.addError(KEY, "cluster.peers.node_id must be greater than 0");
                 }
             } catch (IllegalArgumentException _) {
-                settings.complain(
+                settings.addError(
                         KEY,
                         ("invalid peer \"%s\": expected id=host:port, as in" + " 2=127.0.0.1:22380")
                                 .formatted(item));
@@ -90,18 +90,18 @@ final class PeerListReader {
     private void add(String place, long number, Address address, @Nullable Address client) {
         var id = MemberId.of(number);
         if (id.equals(self.id())) {
-            settings.complain(place, "cluster.peers must not include current node_id");
+            settings.addError(place, "cluster.peers must not include current node_id");
         }
         var isOwn = address.equals(self.listen()) || address.equals(self.advertised());
         if (isOwn
                 && !isJoining) { // A joining member may take over the address of an initial member.
-            settings.complain(place, "cluster.peers must not reuse current node listen_addr");
+            settings.addError(place, "cluster.peers must not reuse current node listen_addr");
         }
         if (!ids.add(id)) {
-            settings.complain(place, "cluster.peers contains duplicate node_id: " + id);
+            settings.addError(place, "cluster.peers contains duplicate node_id: " + id);
         }
         if (!addresses.add(address)) {
-            settings.complain(place, "cluster.peers contains duplicate addr: " + address);
+            settings.addError(place, "cluster.peers contains duplicate addr: " + address);
         }
         peers.add(new Peer(id, address, client));
     }
@@ -113,7 +113,7 @@ final class PeerListReader {
         var actual = isJoining ? listed : listed + 1;
         var expected = settings.numberIfAny(key, bounds).orElse(0L);
         if (expected > 0 && expected != actual) {
-            settings.complain(
+            settings.addError(
                     key,
                     "cluster.expected_voters mismatch: expected=%d, actual=%d (%s)"
                             .formatted(expected, actual, isJoining ? "peers" : "self + peers"));
@@ -124,7 +124,7 @@ final class PeerListReader {
     private void checkSelf() {
         var address = self.advertised();
         if (!peers.isEmpty() && (address.port() == 0 || address.isWildcard())) {
-            settings.complain(
+            settings.addError(
                     "node.advertise_addr",
                     ("node.advertise_addr must be an address that peers can connect" + " to: %s is")
                                     .formatted(address)

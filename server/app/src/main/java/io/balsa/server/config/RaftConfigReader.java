@@ -61,7 +61,7 @@ final class RaftConfigReader {
         var election = millis(ELECTION, ELECTION_MILLIS);
         var latest = millis(ELECTION_MAX, 2 * election, 2 * TIMEOUT_MILLIS_MAX);
         if (heartbeat >= election) {
-            settings.complain(
+            settings.addError(
                     settings.layer(HEARTBEAT).compareTo(settings.layer(ELECTION)) >= 0
                                     && settings.has(HEARTBEAT)
                             ? HEARTBEAT
@@ -70,7 +70,7 @@ final class RaftConfigReader {
             return new Timing(1, 2, 3);
         }
         if (latest <= election) {
-            settings.complain(
+            settings.addError(
                     settings.has(ELECTION_MAX) ? ELECTION_MAX : ELECTION,
                     "election_timeout_ms must be less than election_timeout_max_ms:"
                             + " without randomized timeouts, elections end in split votes");
@@ -83,42 +83,42 @@ final class RaftConfigReader {
     }
 
     private Limits limits() {
-        var usual = Limits.DEFAULT;
+        var defaults = Limits.DEFAULT;
         return new Limits(
                 (int)
                         settings.number(
                                 "raft.max_payload_entries",
-                                usual.messageEntriesMax(),
+                                defaults.messageEntriesMax(),
                                 positive("max_payload_entries", PAYLOAD_ENTRIES_MAX)),
                 (int)
                         settings.number(
                                 "raft.max_payload_bytes",
-                                usual.messageBytesMax(),
+                                defaults.messageBytesMax(),
                                 positive("max_payload_bytes", PAYLOAD_BYTES_MAX)),
-                sizes.count("in_flight_messages_max", usual.inFlightMessagesMax()),
-                sizes.bytes("in_flight_bytes_max", usual.inFlightBytesMax()),
-                sizes.count("uncommitted_entries_max", (int) usual.uncommittedEntriesMax()),
-                sizes.bytes("uncommitted_bytes_max", usual.uncommittedBytesMax()));
+                sizes.count("in_flight_messages_max", defaults.inFlightMessagesMax()),
+                sizes.bytes("in_flight_bytes_max", defaults.inFlightBytesMax()),
+                sizes.count("uncommitted_entries_max", (int) defaults.uncommittedEntriesMax()),
+                sizes.bytes("uncommitted_bytes_max", defaults.uncommittedBytesMax()));
     }
 
     private RaftOptions options() {
-        var usual = RaftOptions.DEFAULT;
+        var defaults = RaftOptions.DEFAULT;
         var priority =
                 settings.number(
                         "raft.priority",
-                        usual.priority(),
+                        defaults.priority(),
                         new Bounds(0, 100, "priority must be from 0 to 100"));
         var hasLease = settings.flag("raft.lease_reads", false);
         var drift = settings.fraction("raft.clock_drift_max", DRIFT);
         var retention =
                 new Retention(
-                        natural("log_retention_entries", usual.retention().entriesMax()),
-                        natural("log_retention_bytes", usual.retention().bytesMax()));
+                        natural("log_retention_entries", defaults.retention().entriesMax()),
+                        natural("log_retention_bytes", defaults.retention().bytesMax()));
         return new RaftOptions(
                 (int) priority,
                 hasLease ? drift : RaftOptions.NO_LEASE,
                 retention,
-                natural("promotion_lag_entries_max", usual.promotionLagEntriesMax()));
+                natural("promotion_lag_entries_max", defaults.promotionLagEntriesMax()));
     }
 
     private int segmentBytes() {
@@ -131,7 +131,7 @@ final class RaftConfigReader {
                                 + " over too often");
         var bytes = (int) settings.number(key, SegmentedLog.SEGMENT_BYTES, bounds);
         if (bytes % SegmentedLog.PAGE_BYTES != 0) {
-            settings.complain(
+            settings.addError(
                     key, "log_segment_bytes must be a multiple of 4096, not %d".formatted(bytes));
         }
         return bytes;
@@ -139,24 +139,25 @@ final class RaftConfigReader {
 
     /// A transfer takes a few round trips, and the core gives up after an election timeout.
     private LeadershipTransfer leadershipTransfer(Timing timing) {
-        var usual = NANOSECONDS.toMillis(timing.electionMaxNanos());
-        var otherwise = Math.clamp(usual, 1, TRANSFER_MILLIS_MAX);
-        var patience = millis("raft.transfer_timeout_ms", otherwise, TRANSFER_MILLIS_MAX);
+        var defaults = NANOSECONDS.toMillis(timing.electionMaxNanos());
+        var defaultValue = Math.clamp(defaults, 1, TRANSFER_MILLIS_MAX);
+        var timeoutMillis = millis("raft.transfer_timeout_ms", defaultValue, TRANSFER_MILLIS_MAX);
         return new LeadershipTransfer(
-                settings.flag("raft.transfer_on_shutdown", true), MILLISECONDS.toNanos(patience));
+                settings.flag("raft.transfer_on_shutdown", true),
+                MILLISECONDS.toNanos(timeoutMillis));
     }
 
-    private long natural(String key, long otherwise) {
+    private long natural(String key, long defaultValue) {
         var bounds = new Bounds(0, LimitConfigReader.BYTES_MAX, key + " cannot be negative");
-        return settings.number("raft." + key, otherwise, bounds);
+        return settings.number("raft." + key, defaultValue, bounds);
     }
 
-    private long millis(String key, long otherwise) {
-        return millis(key, otherwise, TIMEOUT_MILLIS_MAX);
+    private long millis(String key, long defaultValue) {
+        return millis(key, defaultValue, TIMEOUT_MILLIS_MAX);
     }
 
-    private long millis(String key, long otherwise, long max) {
-        return settings.number(key, otherwise, positive(key.replaceFirst("raft\\.", ""), max));
+    private long millis(String key, long defaultValue, long max) {
+        return settings.number(key, defaultValue, positive(key.replaceFirst("raft\\.", ""), max));
     }
 
     private static Bounds positive(String name, long max) {

@@ -39,7 +39,7 @@ final class SecurityConfigReader {
         var commonNameIsUser = settings.flag("tls.common_name_is_user", true);
         var peers = files(PEERS);
         if (peers != null && peers.authorities() == null) {
-            settings.complain(
+            settings.addError(
                     PEERS + CERTIFICATE,
                     "peer_tls.trusted_ca_file is missing: peers use mutual TLS, so"
                             + " specify the CA that signs their certificates");
@@ -53,7 +53,7 @@ final class SecurityConfigReader {
 
     private void expectAuthorities(String key, boolean isOn, @Nullable TlsFiles files) {
         if (isOn && (files == null || files.authorities() == null)) {
-            settings.complain(
+            settings.addError(
                     key,
                     ("%s needs tls.cert_file, tls.key_file and tls.trusted_ca_file:"
                                             + " client certificates require TLS")
@@ -69,7 +69,7 @@ final class SecurityConfigReader {
         var authorities = path(section + AUTHORITIES);
         if (certificate == null && key == null) {
             if (authorities != null) {
-                settings.complain(
+                settings.addError(
                         section + AUTHORITIES,
                         ("%s%s has no effect without %s%s and %s%s: set those too, or"
                                         + " remove it")
@@ -79,7 +79,7 @@ final class SecurityConfigReader {
             return null;
         }
         if (certificate == null || key == null) {
-            settings.complain(
+            settings.addError(
                     section + (certificate == null ? KEY : CERTIFICATE),
                     "%s%s and %s%s must be set together"
                             .formatted(section, CERTIFICATE, section, KEY));
@@ -97,32 +97,32 @@ final class SecurityConfigReader {
     private void check(String section, TlsFiles files) {
         try {
             files.check();
-        } catch (TlsException broken) {
+        } catch (TlsException invalid) {
             var name =
-                    switch (broken.part()) {
+                    switch (invalid.part()) {
                         case CERTIFICATE -> CERTIFICATE;
                         case KEY -> KEY;
                         case AUTHORITIES -> AUTHORITIES;
                     };
-            settings.complain(section + name, section + name + ": " + broken.getMessage());
+            settings.addError(section + name, section + name + ": " + invalid.getMessage());
         }
     }
 
     private @Nullable Path path(String key) {
         if (!settings.has(key)) {
-            settings.tell(key, "");
+            settings.recordValue(key, "");
             return null;
         }
         var text = settings.text(key, "");
         if (text.isBlank()) {
-            settings.complain(key, key + " cannot be empty: specify a file, or remove the key");
+            settings.addError(key, key + " cannot be empty: specify a file, or remove the key");
             return null;
         }
         try {
             return Path.of(text);
-        } catch (InvalidPathException broken) {
-            settings.complain(
-                    key, "%s is not a valid path: %s".formatted(key, broken.getMessage()));
+        } catch (InvalidPathException invalid) {
+            settings.addError(
+                    key, "%s is not a valid path: %s".formatted(key, invalid.getMessage()));
             return null;
         }
     }
@@ -132,7 +132,7 @@ final class SecurityConfigReader {
         try {
             return path == null ? null : SharedSecret.read(path);
         } catch (IOException unusable) {
-            settings.complain(SECRET, SECRET + ": " + unusable.getMessage());
+            settings.addError(SECRET, SECRET + ": " + unusable.getMessage());
             return null;
         }
     }
@@ -147,7 +147,7 @@ final class SecurityConfigReader {
             file.check();
             return file;
         } catch (TokenFile.UnusableException unusable) {
-            settings.complain(TOKEN, TOKEN + ": " + unusable.getMessage());
+            settings.addError(TOKEN, TOKEN + ": " + unusable.getMessage());
             return null;
         }
     }

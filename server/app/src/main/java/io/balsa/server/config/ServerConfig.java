@@ -114,9 +114,9 @@ public record ServerConfig(
 
     /// What a leader does before it shuts down.
     ///
-    /// @param handsOver whether to transfer leadership first
-    /// @param patienceNanos how long to wait for the transfer before shutting down anyway
-    public record LeadershipTransfer(boolean handsOver, long patienceNanos) {}
+    /// @param enabled whether to transfer leadership first
+    /// @param timeoutNanos how long to wait for the transfer before shutting down anyway
+    public record LeadershipTransfer(boolean enabled, long timeoutNanos) {}
 
     /// The cluster that the member belongs to.
     ///
@@ -241,15 +241,15 @@ public record ServerConfig(
     ///
     /// @param compresses whether the RocksDB engine compresses data
     /// @param flushNanos the flush interval, which no engine uses yet
-    /// @param idleKeys the keys that are set but have no effect with this engine
+    /// @param unusedKeys the keys that are set but have no effect with this engine
     public record Storage(
             LogKind log,
             Engine engine,
             boolean compresses,
             long flushNanos,
-            List<String> idleKeys) {
+            List<String> unusedKeys) {
         public Storage {
-            idleKeys = List.copyOf(idleKeys);
+            unusedKeys = List.copyOf(unusedKeys);
         }
     }
 }

@@ -63,90 +63,91 @@ final class Settings {
         return Optional.of(override.value());
     }
 
-    String text(String key, String otherwise) {
+    String text(String key, String defaultValue) {
         var override = override(key);
         var value =
                 override.isPresent()
                         ? TextNode.valueOf(override.get())
                         : find(key, JsonNode::isTextual, "a quoted string");
-        var text = value == null ? otherwise : value.textValue();
-        tell(key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
+        var text = value == null ? defaultValue : value.textValue();
+        recordValue(
+                key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
         return text;
     }
 
-    boolean flag(String key, boolean otherwise) {
+    boolean flag(String key, boolean defaultValue) {
         var value = find(key, JsonNode::isBoolean, "true or false");
-        var flag = value == null ? otherwise : value.booleanValue();
-        tell(key, Boolean.toString(flag));
+        var flag = value == null ? defaultValue : value.booleanValue();
+        recordValue(key, Boolean.toString(flag));
         return flag;
     }
 
-    long number(String key, long otherwise, Bounds bounds) {
-        var number = checked(key, otherwise, bounds);
-        tell(key, Long.toString(number));
+    long number(String key, long defaultValue, Bounds bounds) {
+        var number = checked(key, defaultValue, bounds);
+        recordValue(key, Long.toString(number));
         return number;
     }
 
     /// An optional number.
     Optional<Long> numberIfAny(String key, Bounds bounds) {
         if (!has(key)) {
-            tell(key, "");
+            recordValue(key, "");
             return Optional.empty();
         }
         return Optional.of(number(key, 0, bounds));
     }
 
-    private long checked(String key, long otherwise, Bounds bounds) {
-        var value = find(key, Settings::isWhole, "an integer");
+    private long checked(String key, long defaultValue, Bounds bounds) {
+        var value = find(key, Settings::isInteger, "an integer");
         if (value == null) {
-            return otherwise;
+            return defaultValue;
         }
         var number = value.longValue();
         if (number < bounds.min) {
-            complain(key, bounds.tooSmall);
+            addError(key, bounds.tooSmall);
         } else if (number > bounds.max) {
-            complain(key, "%s must be at most %d, not %d".formatted(key, bounds.max, number));
+            addError(key, "%s must be at most %d, not %d".formatted(key, bounds.max, number));
         } else {
             return number;
         }
-        return otherwise;
+        return defaultValue;
     }
 
     /// A number from 0 to less than 1.
-    double fraction(String key, double otherwise) {
-        return fraction(key, otherwise, Math.nextDown(1.0), "from 0 to less than 1");
+    double fraction(String key, double defaultValue) {
+        return fraction(key, defaultValue, Math.nextDown(1.0), "from 0 to less than 1");
     }
 
     /// A number from 0 to 1.
-    double ratio(String key, double otherwise) {
-        return fraction(key, otherwise, 1, "from 0 to 1");
+    double ratio(String key, double defaultValue) {
+        return fraction(key, defaultValue, 1, "from 0 to 1");
     }
 
-    private double fraction(String key, double otherwise, double max, String range) {
+    private double fraction(String key, double defaultValue, double max, String range) {
         var value = find(key, JsonNode::isNumber, "a number");
-        var fraction = value == null ? otherwise : value.doubleValue();
+        var fraction = value == null ? defaultValue : value.doubleValue();
         if (!(fraction >= 0 && fraction <= max)) {
-            complain(key, "%s must be %s, not %s".formatted(key, range, value));
-            return otherwise;
+            addError(key, "%s must be %s, not %s".formatted(key, range, value));
+            return defaultValue;
         }
-        tell(key, Double.toString(fraction));
+        recordValue(key, Double.toString(fraction));
         return fraction;
     }
 
     /// An enum value, case-insensitive.
-    <E extends Enum<E>> E choice(String key, E otherwise) {
-        var text = text(key, word(otherwise));
+    <E extends Enum<E>> E choice(String key, E defaultValue) {
+        var text = text(key, word(defaultValue));
         var words = new ArrayList<String>();
-        for (var choice : otherwise.getDeclaringClass().getEnumConstants()) {
+        for (var choice : defaultValue.getDeclaringClass().getEnumConstants()) {
             if (word(choice).equalsIgnoreCase(text)) {
                 return choice;
             }
             words.add(word(choice));
         }
-        complain(
+        addError(
                 key,
                 "%s must be one of %s, not \"%s\"".formatted(key, String.join(", ", words), text));
-        return otherwise;
+        return defaultValue;
     }
 
     /// `read-only` for `READ_ONLY`.
@@ -155,27 +156,27 @@ final class Settings {
     }
 
     /// @param whenEmpty the error message for an empty string
-    Address address(String key, Address otherwise, String whenEmpty) {
-        var text = text(key, otherwise.toString());
+    Address address(String key, Address defaultValue, String whenEmpty) {
+        var text = text(key, defaultValue.toString());
         if (!has(key)) {
-            return otherwise;
+            return defaultValue;
         }
         if (text.isBlank()) {
-            complain(key, whenEmpty);
-            return otherwise;
+            addError(key, whenEmpty);
+            return defaultValue;
         }
         try {
             return Address.parse(text);
-        } catch (IllegalArgumentException broken) {
-            complain(key, String.valueOf(broken.getMessage()));
-            return otherwise;
+        } catch (IllegalArgumentException invalid) {
+            addError(key, String.valueOf(invalid.getMessage()));
+            return defaultValue;
         }
     }
 
     /// An optional address.
     @Nullable Address addressIfAny(String key) {
         if (!has(key)) {
-            tell(key, "");
+            recordValue(key, "");
             return null;
         }
         return address(key, new Address("nowhere", 0), key + " cannot be empty");
@@ -186,7 +187,7 @@ final class Settings {
         known.add(array);
         var single = file.values().get(array);
         if (single != null && !(single.isArray() && single.isEmpty())) {
-            complain(
+            addError(
                     array,
                     "%s must be an array of tables, each under [[%s]]".formatted(array, array));
         }
@@ -201,16 +202,16 @@ final class Settings {
     }
 
     /// Records the effective value of `key`.
-    void tell(String key, String value) {
-        tell(key, value, key);
+    void recordValue(String key, String value) {
+        recordValue(key, value, key);
     }
 
     /// Records the effective value of `key`, which is derived from that of `decisive`.
-    void tell(String key, String value, String decisive) {
+    void recordValue(String key, String value, String decisive) {
         configured.put(key, new EffectiveSetting(key, value, layer(decisive), place(decisive)));
     }
 
-    void complain(String key, String message) {
+    void addError(String key, String message) {
         problems.add(new ConfigProblem(placeOrFile(key), message));
     }
 
@@ -229,7 +230,7 @@ final class Settings {
     List<EffectiveSetting> finish() throws ConfigException {
         for (var key : file.values().keySet()) {
             if (!known.contains(key)) {
-                complain(key, SpellingSuggestions.unknown("key", key, known));
+                addError(key, SpellingSuggestions.unknown("key", key, known));
             }
         }
         overrides
@@ -241,7 +242,7 @@ final class Settings {
         return List.copyOf(configured.values());
     }
 
-    private static boolean isWhole(JsonNode value) {
+    private static boolean isInteger(JsonNode value) {
         return value.isIntegralNumber() && value.canConvertToLong();
     }
 
@@ -249,7 +250,7 @@ final class Settings {
     private @Nullable JsonNode find(String key, Predicate<JsonNode> type, String wanted) {
         var value = override(key).map(Settings::valueOf).orElse(file.values().get(key));
         if (value != null && !type.test(value)) {
-            complain(key, "%s must be %s, not %s".formatted(key, wanted, value));
+            addError(key, "%s must be %s, not %s".formatted(key, wanted, value));
             return null;
         }
         return value;

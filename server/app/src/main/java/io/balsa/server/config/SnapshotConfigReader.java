@@ -22,7 +22,7 @@ final class SnapshotConfigReader {
     private static final int CHUNK_BYTES_MAX = 8 << 20;
     private static final int WINDOW_BYTES_MAX = 1 << 30;
     private static final long CHUNK_MILLIS_MAX = 600_000;
-    private static final int TRIES_MAX = 1_000_000;
+    private static final int ATTEMPTS_MAX = 1_000_000;
     private static final int TRANSFERS_MAX = 64;
     private static final int DELTAS_MAX = 1_000;
     private static final long MEGABYTE = 1 << 20;
@@ -30,7 +30,7 @@ final class SnapshotConfigReader {
     private static final String COMPRESSION = "storage.enable_compression";
 
     /// Keys that have no effect with the in-memory engine.
-    private static final List<String> IDLE = List.of(COMPRESSION, "storage.flush_interval_ms");
+    private static final List<String> UNUSED = List.of(COMPRESSION, "storage.flush_interval_ms");
 
     private final Settings settings;
 
@@ -44,41 +44,42 @@ final class SnapshotConfigReader {
     }
 
     private MergePolicy merges(long baseAgeNanosMax) {
-        var usual = MergePolicy.DEFAULT;
-        var usualMegabytes = usual.deltaBytesMax() / MEGABYTE;
+        var defaults = MergePolicy.DEFAULT;
+        var defaultMegabytes = defaults.deltaBytesMax() / MEGABYTE;
         var megabytesMax = LimitConfigReader.BYTES_MAX / MEGABYTE;
         return new MergePolicy(
-                (int) positive("snapshot.max_delta_chain", usual.deltasMax(), DELTAS_MAX),
-                MEGABYTE * positive("snapshot.max_delta_bytes_mb", usualMegabytes, megabytesMax),
+                (int) positive("snapshot.max_delta_chain", defaults.deltasMax(), DELTAS_MAX),
+                MEGABYTE * positive("snapshot.max_delta_bytes_mb", defaultMegabytes, megabytesMax),
                 baseAgeNanosMax);
     }
 
     private SnapshotPolicy policy() {
-        var usual = SnapshotPolicy.DEFAULT;
+        var defaults = SnapshotPolicy.DEFAULT;
         var seconds = orNever("checkpoint_interval_secs", HOUR_SECONDS, PERIOD_SECONDS_MAX);
         return new SnapshotPolicy(
-                orNever("entries_max", usual.entriesMax(), LimitConfigReader.BYTES_MAX),
-                orNever("bytes_max", usual.bytesMax(), LimitConfigReader.BYTES_MAX),
+                orNever("entries_max", defaults.entriesMax(), LimitConfigReader.BYTES_MAX),
+                orNever("bytes_max", defaults.bytesMax(), LimitConfigReader.BYTES_MAX),
                 SECONDS.toNanos(seconds));
     }
 
     /// 0 means never.
-    private long orNever(String key, long otherwise, long max) {
+    private long orNever(String key, long defaultValue, long max) {
         var bounds = new Bounds(0, max, key + " cannot be negative; 0 means never");
-        var number = settings.number("snapshot." + key, otherwise, bounds);
+        var number = settings.number("snapshot." + key, defaultValue, bounds);
         return number == 0 ? Long.MAX_VALUE : number;
     }
 
     private SnapshotTransferLimits transfer() {
-        var usual = SnapshotTransferLimits.DEFAULT;
-        var chunk = positive("snapshot.transfer_chunk_bytes", usual.chunkBytes(), CHUNK_BYTES_MAX);
+        var defaults = SnapshotTransferLimits.DEFAULT;
+        var chunk =
+                positive("snapshot.transfer_chunk_bytes", defaults.chunkBytes(), CHUNK_BYTES_MAX);
         var window =
                 positive(
                         "snapshot.transfer_window_bytes",
-                        Math.max(usual.windowBytes(), chunk),
+                        Math.max(defaults.windowBytes(), chunk),
                         WINDOW_BYTES_MAX);
         if (window < chunk) {
-            settings.complain(
+            settings.addError(
                     "snapshot.transfer_window_bytes",
                     "transfer_window_bytes must be at least transfer_chunk_bytes, which is "
                             + chunk);
@@ -89,15 +90,19 @@ final class SnapshotConfigReader {
                 (int) window,
                 positive(
                         "snapshot.transfer_bytes_per_second_max",
-                        usual.bytesPerSecondMax(),
+                        defaults.bytesPerSecondMax(),
                         LimitConfigReader.BYTES_MAX),
                 MILLISECONDS.toNanos(
                         positive(
                                 "snapshot.transfer_chunk_timeout_ms",
-                                NANOSECONDS.toMillis(usual.chunkTimeoutNanos()),
+                                NANOSECONDS.toMillis(defaults.chunkTimeoutNanos()),
                                 CHUNK_MILLIS_MAX)),
-                (int) positive("snapshot.transfer_attempts_max", usual.attemptsMax(), TRIES_MAX),
-                (int) positive("snapshot.transfers_max", usual.transfersMax(), TRANSFERS_MAX));
+                (int)
+                        positive(
+                                "snapshot.transfer_attempts_max",
+                                defaults.attemptsMax(),
+                                ATTEMPTS_MAX),
+                (int) positive("snapshot.transfers_max", defaults.transfersMax(), TRANSFERS_MAX));
     }
 
     Storage storage() {
@@ -107,15 +112,15 @@ final class SnapshotConfigReader {
                 engine,
                 settings.flag(COMPRESSION, true),
                 MILLISECONDS.toNanos(positive("storage.flush_interval_ms", 1_000, 86_400_000)),
-                IDLE.stream()
+                UNUSED.stream()
                         .filter(settings::has)
                         .filter(key -> engine == Engine.MEMORY || !key.equals(COMPRESSION))
                         .toList());
     }
 
-    private long positive(String key, long otherwise, long max) {
+    private long positive(String key, long defaultValue, long max) {
         var name = key.substring(key.indexOf('.') + 1);
         return settings.number(
-                key, otherwise, new Bounds(1, max, name + " must be greater than 0"));
+                key, defaultValue, new Bounds(1, max, name + " must be greater than 0"));
     }
 }

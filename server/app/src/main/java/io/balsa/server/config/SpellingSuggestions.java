@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Suggests the word that was probably meant.
 final class SpellingSuggestions {
-    private static final int MISTAKES_MAX = 5;
+    private static final int DISTANCE_MAX = 5;
 
     private SpellingSuggestions() {}
 
@@ -24,7 +24,7 @@ final class SpellingSuggestions {
     }
 
     private static int allowed(String word) {
-        return Math.min(MISTAKES_MAX, word.length() * 2 / 5);
+        return Math.min(DISTANCE_MAX, word.length() * 2 / 5);
     }
 
     /// The Levenshtein distance between `from` and `to`.

@@ -24,13 +24,13 @@ record TomlFile(String name, Map<String, JsonNode> values, TomlLines lines) {
         var values = new LinkedHashMap<String, JsonNode>();
         try {
             flatten("", new TomlMapper().readTree(text), values);
-        } catch (JsonProcessingException broken) {
-            var line = broken.getLocation() == null ? 0 : broken.getLocation().getLineNr();
+        } catch (JsonProcessingException invalid) {
+            var line = invalid.getLocation() == null ? 0 : invalid.getLocation().getLineNr();
             var place = line > 0 ? name + ":" + line : name;
             throw new ConfigException(
                     List.of(
                             new ConfigProblem(
-                                    place, "invalid TOML: " + broken.getOriginalMessage())));
+                                    place, "invalid TOML: " + invalid.getOriginalMessage())));
         }
         return new TomlFile(name, values, TomlLines.of(text));
     }

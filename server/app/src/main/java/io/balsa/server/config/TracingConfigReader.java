@@ -38,7 +38,7 @@ final class TracingConfigReader {
         } catch (URISyntaxException _) {
             // Reported below.
         }
-        settings.complain(
+        settings.addError(
                 ENDPOINT,
                 "%s must be the http:// or https:// address of a collector, as in %s, not \"%s\""
                         .formatted(ENDPOINT, COLLECTOR, text));
@@ -48,7 +48,7 @@ final class TracingConfigReader {
     private String serviceName() {
         var name = settings.text(SERVICE, "balsa");
         if (name.isBlank()) {
-            settings.complain(SERVICE, SERVICE + " cannot be empty");
+            settings.addError(SERVICE, SERVICE + " cannot be empty");
         }
         return name;
     }

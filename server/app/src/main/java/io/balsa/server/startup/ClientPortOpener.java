@@ -132,7 +132,7 @@ final class ClientPortOpener {
         var grpc = new ArrayList<>(etcd);
         grpc.add(new KvService(services.requests(), errors).bind(pipeline));
         grpc.add(new LeaseService(services.leases(), errors).bind(pipeline));
-        grpc.replaceAll(service -> followed(service, services.tracing()));
+        grpc.replaceAll(service -> traced(service, services.tracing()));
         grpc.add(admin.bind(pipeline));
         grpc.add(Endpoints.requirePublic(readiness.service()));
         grpc.add(Endpoints.requirePublic(ProtoReflectionServiceV1.newInstance()));
@@ -141,7 +141,7 @@ final class ClientPortOpener {
         } else {
             clientAddress.set(config.http().listen().withPort(0));
         }
-        readiness.follow(clock);
+        readiness.startPolling(clock);
         // These close before the port does.
         List.<AutoCloseable>of(admin, services.watches(), readiness::end).forEach(parts::keep);
         return new Opened(grpc, clientAddress.get());
@@ -158,7 +158,7 @@ final class ClientPortOpener {
                                     config.http().socketAddresses(),
                                     handlers,
                                     limits(),
-                                    services.gate().access(),
+                                    services.components().access(),
                                     tls(metrics)));
             metrics.bindCalls(port.calls());
             var _ = port.failure().thenAccept(failure::complete);
@@ -177,7 +177,7 @@ final class ClientPortOpener {
                 .toList();
     }
 
-    private static BindableService followed(BindableService service, @Nullable Tracing tracing) {
+    private static BindableService traced(BindableService service, @Nullable Tracing tracing) {
         return tracing == null
                 ? service
                 : () -> ServerInterceptors.intercept(service, tracing.calls());
@@ -201,7 +201,8 @@ final class ClientPortOpener {
                         new EtcdLease(services.leases(), headers).bind(pipeline),
                         new EtcdLock(locks, headers).bind(pipeline),
                         new EtcdElection(new ClientElections(locks), headers).bind(pipeline),
-                        new EtcdAuth(requests, headers, services.gate().login()).bind(pipeline),
+                        new EtcdAuth(requests, headers, services.components().login())
+                                .bind(pipeline),
                         new EtcdCluster(store, services.membership(), headers, urls())
                                 .bind(pipeline),
                         maintenance(services, headers).bind(pipeline))
@@ -267,7 +268,7 @@ final class ClientPortOpener {
                 new WebOrigins(
                         routes,
                         config.http().corsOrigins(),
-                        () -> urls.sites(members.get().members()));
+                        () -> urls.origins(members.get().members()));
         var hosts =
                 new AllowedHosts(
                         pages,

@@ -44,29 +44,29 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
     }
 
     /// The web origins of these members. A loopback address has two.
-    Set<String> sites(Collection<MemberId> members) {
-        var sites = new TreeSet<String>();
+    Set<String> origins(Collection<MemberId> members) {
+        var origins = new TreeSet<String>();
         for (var member : members) {
             address(member)
                     .ifPresent(address -> {
                         for (var host : names(address.host())) {
-                            sites.add(scheme() + new Address(host, address.port()));
+                            origins.add(scheme() + new Address(host, address.port()));
                         }
                     });
         }
-        return sites;
+        return origins;
     }
 
     /// The host names that this member listens on, and those that the members know each other by.
-    Set<String> hosts(Membership group) {
+    Set<String> hosts(Membership membership) {
         var hosts = new TreeSet<String>();
         config.http().addresses().forEach(address -> hosts.add(address.host()));
         hosts.add(config.node().advertised().host());
         address(config.node().id()).ifPresent(address -> hosts.add(address.host()));
-        for (var member : group.members()) {
+        for (var member : membership.members()) {
             address(member).ifPresent(address -> hosts.add(address.host()));
         }
-        group.addresses().values().forEach(peer -> hosts.add(PeerAddress.parse(peer).host()));
+        membership.addresses().values().forEach(peer -> hosts.add(PeerAddress.parse(peer).host()));
         return hosts;
     }
 
@@ -76,9 +76,9 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
 
     /// The origins that this member's console may connect to. Includes all ports on the members'
     /// hosts, because a member's client port may be unknown when the page loads.
-    Set<String> reachable(Membership group) {
-        var found = sites(group.members());
-        for (var peer : group.addresses().values()) {
+    Set<String> reachable(Membership membership) {
+        var found = origins(membership.members());
+        for (var peer : membership.addresses().values()) {
             for (var host : names(PeerAddress.parse(peer).host())) {
                 found.add(scheme() + host + ":*");
             }

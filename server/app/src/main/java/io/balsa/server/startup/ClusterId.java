@@ -26,7 +26,7 @@ public final class ClusterId {
     /// The effective id for this member.
     ///
     /// @throws IOException if the id in the data directory cannot be read
-    static long inForce(ServerConfig config) throws IOException {
+    static long effective(ServerConfig config) throws IOException {
         var configured = of(config);
         var kept = DataDirectory.clusterOf(config.node().dataDirectory()).orElse(configured);
         return name(kept) == name(configured) ? kept : configured;
@@ -39,11 +39,11 @@ public final class ClusterId {
     /// The id according to the configuration.
     public static long of(ServerConfig config) {
         var members = new StringBuilder();
-        firstMembers(config)
+        initialMembers(config)
                 .forEach((id, at) -> members.append(id).append('=').append(at).append('\n'));
         var name = digest(config.cluster().name());
-        var told = config.cluster().id();
-        var lower = told == null ? digest(members.toString()) : told.intValue();
+        var explicit = config.cluster().id();
+        var lower = explicit == null ? digest(members.toString()) : explicit.intValue();
         return (long) name << Integer.SIZE | Integer.toUnsignedLong(lower);
     }
 
@@ -52,7 +52,7 @@ public final class ClusterId {
     }
 
     /// The initial members with their addresses: the peers, and this member unless it is joining.
-    static SortedMap<MemberId, String> firstMembers(ServerConfig config) {
+    static SortedMap<MemberId, String> initialMembers(ServerConfig config) {
         var members = new TreeMap<MemberId, String>();
         if (!config.cluster().isJoining()) {
             members.put(config.node().id(), config.node().advertised().toString());

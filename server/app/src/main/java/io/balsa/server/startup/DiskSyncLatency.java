@@ -61,7 +61,7 @@ record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
     /// A warning about a slow disk; null if it is fast enough.
     ///
     /// @param electionNanos the minimum election timeout
-    @Nullable String concern(long electionNanos) {
+    @Nullable String warning(long electionNanos) {
         if (p99Nanos <= electionNanos / PARTS_OF_ELECTION) {
             return null;
         }

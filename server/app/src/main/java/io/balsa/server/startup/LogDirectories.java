@@ -66,9 +66,9 @@ public final class LogDirectories {
         };
     }
 
-    private static LogFiles rocks(Path folder) throws IOException {
+    private static LogFiles rocks(Path directory) throws IOException {
         RocksLibrary.load();
-        return new RocksLogFiles(folder);
+        return new RocksLogFiles(directory);
     }
 
     /// Copies `log` into the directory of another kind. After a crash, the copy is either complete

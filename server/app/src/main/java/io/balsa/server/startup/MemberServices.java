@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param readiness checks whether a linearizable read can be served
 /// @param tracing null if writes are not traced
 record MemberServices(
-        PipelineComponents gate,
+        PipelineComponents components,
         StoreRequests requests,
         MembershipRequests membership,
         WatchHub watches,
@@ -34,6 +34,6 @@ record MemberServices(
     }
 
     Pipeline pipeline() {
-        return gate.pipeline();
+        return components.pipeline();
     }
 }

@@ -22,12 +22,12 @@ final class MessageSizeLimits {
 
     /// The limits of the peer transport. A frame must fit the largest command.
     static TransportLimits peerLimits(ServerConfig config) {
-        var usual = TransportLimits.DEFAULT;
+        var defaults = TransportLimits.DEFAULT;
         return new TransportLimits(
-                usual.frameBytesTarget(),
-                Math.max(usual.frameBytesMax(), 2 * commandBytesMax(config)),
-                usual.queuedMessagesMax(),
-                usual.queuedBytesMax(),
-                FileDescriptors.ofProcess().peers(usual.connectionsMax()));
+                defaults.frameBytesTarget(),
+                Math.max(defaults.frameBytesMax(), 2 * commandBytesMax(config)),
+                defaults.queuedMessagesMax(),
+                defaults.queuedBytesMax(),
+                FileDescriptors.ofProcess().peers(defaults.connectionsMax()));
     }
 }

@@ -34,9 +34,9 @@ record MetricsPortOpener(ServerConfig config, OpenResources parts) {
         var api = new HttpApi(routes, services.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
         HealthRoutes.addProbes(api, services.store(), services.disk(), services.readiness());
-        var usual = ClientPortLimits.defaults();
-        var connections = FileDescriptors.ofProcess().metrics(usual.connectionsMax());
-        var limits = usual.withConnectionsMax(connections).withMemory(Memory.ofHeap(1, 5));
+        var defaults = ClientPortLimits.defaults();
+        var connections = FileDescriptors.ofProcess().metrics(defaults.connectionsMax());
+        var limits = defaults.withConnectionsMax(connections).withMemory(Memory.ofHeap(1, 5));
         try {
             var port = ClientPort.open(listen.socketAddress(), List.of(), routes, limits);
             var address = listen.withPort(parts.add(port).address().getPort());

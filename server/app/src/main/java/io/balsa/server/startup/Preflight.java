@@ -35,7 +35,7 @@ final class Preflight {
     static DataDirectory check(ServerConfig config, OpenResources parts) throws StartException {
         FileDescriptors.ofProcess().check(config);
         var preflight = new Preflight(config, System::nanoTime);
-        var directory = preflight.openFolder(parts);
+        var directory = preflight.openDataDirectory(parts);
         preflight.tryPort("peers", config.node().listen(), "node.listen_addr");
         preflight.tryPort("clients", config.http().listen(), "http.listen_addr");
         for (var address : config.http().additional()) {
@@ -51,16 +51,16 @@ final class Preflight {
         return directory;
     }
 
-    private @Nullable DataDirectory openFolder(OpenResources parts) {
-        var folder = config.node().dataDirectory();
+    private @Nullable DataDirectory openDataDirectory(OpenResources parts) {
+        var dataPath = config.node().dataDirectory();
         try {
-            var cluster = ClusterId.inForce(config);
-            var directory = parts.add(DataDirectory.open(folder, cluster, config.node().id()));
+            var cluster = ClusterId.effective(config);
+            var directory = parts.add(DataDirectory.open(dataPath, cluster, config.node().id()));
             parts.add(directory.claim());
             tryDisk(directory.disk("probe"));
             return directory;
         } catch (IOException failure) {
-            problems.add(StartExceptions.data(folder, failure));
+            problems.add(StartExceptions.data(dataPath, failure));
             return null;
         }
     }
@@ -68,7 +68,7 @@ final class Preflight {
     /// A full disk does not prevent startup: reads work, and writes resume when space is freed.
     void tryDisk(Disk disk) throws IOException {
         try {
-            judge(DiskSyncLatency.of(disk, nanoClock));
+            checkLatency(DiskSyncLatency.of(disk, nanoClock));
         } catch (DiskFullException full) {
             LOG.warn("{}; until then this member rejects writes", full.getMessage());
         }
@@ -79,12 +79,12 @@ final class Preflight {
         return List.copyOf(problems);
     }
 
-    private void judge(DiskSyncLatency probe) {
+    private void checkLatency(DiskSyncLatency probe) {
         var election = config.timing().electionMinNanos();
-        var concern = probe.concern(election);
-        if (concern != null) {
+        var warning = probe.warning(election);
+        if (warning != null) {
             var message =
-                    "the disk of %s is slow: %s".formatted(config.node().dataDirectory(), concern);
+                    "the disk of %s is slow: %s".formatted(config.node().dataDirectory(), warning);
             if (probe.isTooSlowFor(election)) {
                 problems.add(new StartException(message, null));
             } else {
@@ -93,14 +93,14 @@ final class Preflight {
         }
     }
 
-    private void tryPort(String whom, Address address, String key) {
+    private void tryPort(String purpose, Address address, String key) {
         if (address.port() == 0) {
             return; // An ephemeral port.
         }
         try (var socket = new ServerSocket()) {
             socket.bind(address.socketAddress());
         } catch (IOException failure) {
-            problems.add(StartExceptions.port(whom, address, key, failure));
+            problems.add(StartExceptions.port(purpose, address, key, failure));
         }
     }
 }

@@ -76,7 +76,7 @@ public final class RaftNodeStarter {
 
     private @Nullable Membership bootstrap() {
         return config.cluster().bootstrap()
-                ? Membership.ofVoters(ClusterId.firstMembers(config))
+                ? Membership.ofVoters(ClusterId.initialMembers(config))
                 : null;
     }
 }

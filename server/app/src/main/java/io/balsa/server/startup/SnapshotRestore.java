@@ -64,14 +64,15 @@ public final class SnapshotRestore {
     /// @throws IOException if the snapshot cannot be read or the directory cannot be written
     public static long restore(Path file, ServerConfig config, Options options, Progress progress)
             throws StartException, IOException {
-        var folder = config.node().dataDirectory().toAbsolutePath().normalize();
-        var unfinished = folder.resolveSibling(folder.getFileName() + ".restoring");
+        var target = config.node().dataDirectory().toAbsolutePath().normalize();
+        var unfinished = target.resolveSibling(target.getFileName() + ".restoring");
         try (var snapshot =
                 SnapshotFile.open(file, SortSpace.in(unfinished), progress, options.checksum)) {
-            check(snapshot, config, folder);
+            check(snapshot, config, target);
             check(options, snapshot.revision());
             var content =
-                    new Changed(snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
+                    new AdjustedContent(
+                            snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
             FileDisk.deleteDirectory(unfinished);
             try {
                 create(unfinished, content, config, progress);
@@ -79,9 +80,9 @@ public final class SnapshotRestore {
                 FileDisk.deleteDirectory(unfinished);
                 throw failure;
             }
-            Files.deleteIfExists(folder); // It is empty.
-            Files.move(unfinished, folder, ATOMIC_MOVE);
-            FileDisk.sync(requireNonNull(folder.getParent()));
+            Files.deleteIfExists(target); // It is empty.
+            Files.move(unfinished, target, ATOMIC_MOVE);
+            FileDisk.sync(requireNonNull(target.getParent()));
             return content.revision();
         }
     }
@@ -101,7 +102,7 @@ public final class SnapshotRestore {
         }
     }
 
-    private static void check(SnapshotFile snapshot, ServerConfig config, Path folder)
+    private static void check(SnapshotFile snapshot, ServerConfig config, Path target)
             throws StartException, IOException {
         if (config.cluster().isJoining()) {
             throw new StartException(
@@ -117,12 +118,12 @@ public final class SnapshotRestore {
                             .formatted(config.cluster().name()),
                     null);
         }
-        if (Files.exists(folder)) {
-            try (var files = Files.list(folder)) {
+        if (Files.exists(target)) {
+            try (var files = Files.list(target)) {
                 if (files.findAny().isPresent()) {
                     throw new StartException(
                             "%s is not empty: choose a new directory with node.data_dir"
-                                    .formatted(folder),
+                                    .formatted(target),
                             null);
                 }
             }
@@ -132,11 +133,12 @@ public final class SnapshotRestore {
     /// The data passes through the member's own engine, so a restore needs no more heap than the
     /// member will.
     private static void create(
-            Path folder, StoreContent content, ServerConfig config, Progress progress)
+            Path target, StoreContent content, ServerConfig config, Progress progress)
             throws StartException, IOException {
-        try (var directory = DataDirectory.open(folder, ClusterId.of(config), config.node().id());
+        try (var directory = DataDirectory.open(target, ClusterId.of(config), config.node().id());
                 var parts = new OpenResources()) {
-            var store = StoreOpener.open(config, directory.subdirectory(StoreOpener.FOLDER), parts);
+            var store =
+                    StoreOpener.open(config, directory.subdirectory(StoreOpener.DIRECTORY), parts);
             store.restore(content);
             write(store, config, directory, progress);
         } catch (UncheckedIOException failure) {
@@ -154,19 +156,19 @@ public final class SnapshotRestore {
                 var view = store.view();
                 var draft = snapshots.begin(metadata)) {
             var expectedBytes = store.sizeBytes() + store.historyBytes();
-            view.writeTo(new ReportedOutput(draft.stream(), expectedBytes, progress));
+            view.writeTo(new ProgressOutputStream(draft.stream(), expectedBytes, progress));
             draft.finish();
             log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
         }
     }
 
     /// Reports approximate progress while the state is written.
-    private static final class ReportedOutput extends FilterOutputStream {
+    private static final class ProgressOutputStream extends FilterOutputStream {
         private final long expectedBytes;
         private final Progress progress;
         private long writtenBytes;
 
-        ReportedOutput(OutputStream out, long expectedBytes, Progress progress) {
+        ProgressOutputStream(OutputStream out, long expectedBytes, Progress progress) {
             super(out);
             this.expectedBytes = Math.max(1, expectedBytes);
             this.progress = progress;
@@ -182,7 +184,8 @@ public final class SnapshotRestore {
 
     /// The content of a snapshot with extended leases. If revisions are skipped, it has only the
     /// latest key-values, at the bumped revision.
-    private record Changed(StoreContent content, long skippedRevisions, long leaseGraceMillis)
+    private record AdjustedContent(
+            StoreContent content, long skippedRevisions, long leaseGraceMillis)
             implements StoreContent {
         @Override
         public long revision() {
@@ -212,19 +215,19 @@ public final class SnapshotRestore {
         }
 
         @Override
-        public void keyValues(Consumer<KeyValue> taker) throws IOException {
-            keyValuesAt(compactedRevision(), taker);
+        public void keyValues(Consumer<KeyValue> consumer) throws IOException {
+            keyValuesAt(compactedRevision(), consumer);
         }
 
         @Override
-        public void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException {
-            content.keyValuesAt(Math.min(revision, content.revision()), taker);
+        public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
+            content.keyValuesAt(Math.min(revision, content.revision()), consumer);
         }
 
         @Override
-        public void changes(Consumer<KeyValue> taker) throws IOException {
+        public void changes(Consumer<KeyValue> consumer) throws IOException {
             if (skippedRevisions == 0) {
-                content.changes(taker);
+                content.changes(consumer);
             }
         }
     }

@@ -22,21 +22,21 @@ final class StartExceptions {
 
     private StartExceptions() {}
 
-    static StartException port(String whom, Address address, String key, IOException failure) {
+    static StartException port(String purpose, Address address, String key, IOException failure) {
         return new StartException(
                 ("cannot listen for %s at %s: %s; stop the process that uses the"
                                 + " port, or choose another address with %s")
-                        .formatted(whom, address, deepest(failure), key),
+                        .formatted(purpose, address, rootCause(failure), key),
                 failure);
     }
 
-    static StartException data(Path folder, IOException failure) {
+    static StartException data(Path directory, IOException failure) {
         if (failure instanceof FileSystemException broken) {
             var why = reason(broken);
             return new StartException(
                     ("cannot use the data directory %s: %s (%s); make it writable, or choose"
                                     + " another with node.data_dir")
-                            .formatted(folder, why, broken.getFile()),
+                            .formatted(directory, why, broken.getFile()),
                     failure);
         }
         return new StartException(String.valueOf(failure.getMessage()), failure);
@@ -57,12 +57,12 @@ final class StartExceptions {
         };
     }
 
-    private static String deepest(Throwable failure) {
-        var deepest = failure;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
+    private static String rootCause(Throwable failure) {
+        var rootCause = failure;
+        while (rootCause.getCause() != null) {
+            rootCause = rootCause.getCause();
         }
-        var words = String.valueOf(deepest.getMessage());
+        var words = String.valueOf(rootCause.getMessage());
         return NATIVE_PREFIX.matcher(words).replaceFirst("");
     }
 }

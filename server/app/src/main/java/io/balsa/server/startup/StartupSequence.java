@@ -47,7 +47,7 @@ import java.util.concurrent.ScheduledExecutorService;
 /// Opens the parts of a member in order: storage, peer port, node, client port.
 public final class StartupSequence {
     /// The request timeout is this plus two election timeouts, as in etcd.
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(5);
+    private static final long BASE_TIMEOUT_NANOS = SECONDS.toNanos(5);
 
     private final ServerConfig config;
     private final OpenResources parts;
@@ -91,7 +91,7 @@ public final class StartupSequence {
         var disks = StorageOpener.open(config, parts);
         var metrics = parts.add(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
-        var replica = StoreOpener.open(config, disks.pairs(), parts);
+        var replica = StoreOpener.open(config, disks.engineDirectory(), parts);
         var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(System.nanoTime()));
         var node =
                 new RaftNodeStarter(config, parts, observer(metrics))
@@ -108,11 +108,11 @@ public final class StartupSequence {
         var validation = new RequestValidation(config.limits().requests());
         var requests = new StoreRequests(store, validation, metrics.storeListener());
         var peerAddress = config.node().listen().withPort(transport.port());
-        var peerPort = new PeerPort(disks.cluster(), reached(peerAddress), transport);
+        var peerPort = new PeerPort(disks.cluster(), advertised(peerAddress), transport);
         var services =
                 new MemberServices(
                         PipelineComponents.open(
-                                config, parts, store, clock, deadlines.patienceNanos()),
+                                config, parts, store, clock, deadlines.timeoutNanos()),
                         requests,
                         membership(node, deadlines),
                         watches(node, replica, metrics),
@@ -157,8 +157,8 @@ public final class StartupSequence {
     }
 
     private RequestDeadlines deadlines(ScheduledExecutorService clock) {
-        var patience = PATIENCE_NANOS + 2 * config.timing().electionMinNanos();
-        return new RequestDeadlines(clock, patience);
+        var timeout = BASE_TIMEOUT_NANOS + 2 * config.timing().electionMinNanos();
+        return new RequestDeadlines(clock, timeout);
     }
 
     private ReplicatedStore.Options storeOptions(KvStore replica) {
@@ -193,8 +193,8 @@ public final class StartupSequence {
     }
 
     /// A removed member receives no more changes, so clients must watch at another member.
-    private static void endIfRemoved(WatchHub watches, RaftState state) {
-        if (NotAMember.isOut(state)) {
+    private static void closeIfRemoved(WatchHub watches, RaftState state) {
+        if (NotAMember.isRemoved(state)) {
             watches.close();
         }
     }
@@ -204,7 +204,7 @@ public final class StartupSequence {
         var watches = parts.add(WatchHub.start(store.changes(), WatchResponses::encode, limits));
         var _ = watches.failure().thenAccept(failure::complete);
         metrics.bindWatches(watches::statistics);
-        parts.add(node.watchGroup(state -> endIfRemoved(watches, state)));
+        parts.add(node.watchGroup(state -> closeIfRemoved(watches, state)));
         return watches;
     }
 
@@ -215,7 +215,7 @@ public final class StartupSequence {
     }
 
     /// The advertised peer address.
-    private Address reached(Address listening) {
+    private Address advertised(Address listening) {
         var advertised = config.node().advertised();
         return advertised.port() == 0 ? advertised.withPort(listening.port()) : advertised;
     }

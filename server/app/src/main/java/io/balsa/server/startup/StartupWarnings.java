@@ -19,7 +19,7 @@ public final class StartupWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(StartupWarnings.class);
 
     /// A cluster may be bootstrapped long after its members have started.
-    private static final Duration PATIENCE = Duration.ofDays(365);
+    private static final Duration TIMEOUT = Duration.ofDays(365);
 
     private static final String OPEN_PEERS =
             "PLAINTEXT: anyone who can reach %s can impersonate a member and"
@@ -36,9 +36,9 @@ public final class StartupWarnings {
 
     private StartupWarnings() {}
 
-    public static void give(ServerConfig config, RaftNode<?> node) {
+    public static void logAll(ServerConfig config, RaftNode<?> node) {
         plaintext(config).forEach(LOG::warn);
-        var idle = config.storage().idleKeys();
+        var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
             LOG.info(
                     "these settings have no effect with the configured storage" + " engine: {}",
@@ -55,7 +55,7 @@ public final class StartupWarnings {
         }
         var _ =
                 node.await()
-                        .until("its cluster", StartupWarnings::knowsItsCluster, PATIENCE)
+                        .until("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
                         .thenAccept(state -> compare(config, state));
     }
 
@@ -66,9 +66,9 @@ public final class StartupWarnings {
     }
 
     private static void compare(ServerConfig config, RaftState state) {
-        var contradiction = contradiction(config, state.membership());
-        if (contradiction != null) {
-            LOG.warn("{}", contradiction);
+        var membershipMismatch = membershipMismatch(config, state.membership());
+        if (membershipMismatch != null) {
+            LOG.warn("{}", membershipMismatch);
         }
     }
 
@@ -100,8 +100,8 @@ public final class StartupWarnings {
 
     /// A warning if the configured members differ from the membership in the log, which is
     /// authoritative; null if they agree or none are configured.
-    static @Nullable String contradiction(ServerConfig config, Membership known) {
-        var listed = ClusterId.firstMembers(config);
+    static @Nullable String membershipMismatch(ServerConfig config, Membership known) {
+        var listed = ClusterId.initialMembers(config);
         var members = known.addresses();
         if (config.cluster().peers().isEmpty()
                 || config.cluster()

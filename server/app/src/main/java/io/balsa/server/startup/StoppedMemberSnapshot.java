@@ -39,11 +39,11 @@ public final class StoppedMemberSnapshot {
     public static void write(Path data, MemberStores stores, SortSpace space, OutputStream out)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();
-        var isOnDisk = Files.exists(data.resolve(StoreOpener.FOLDER));
+        var isOnDisk = Files.exists(data.resolve(StoreOpener.DIRECTORY));
         try (var parts = new OpenResources()) {
             var member =
                     new StoppedMemberSnapshot(
-                            isOnDisk ? temporaryStore(space.folder(), parts) : new KvStore());
+                            isOnDisk ? temporaryStore(space.directory(), parts) : new KvStore());
             member.read(stores);
             if (member.last.equals(EntryId.NONE)) {
                 throw new IOException("the member has no data: neither a snapshot nor a log");
@@ -59,10 +59,10 @@ public final class StoppedMemberSnapshot {
     }
 
     private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
-        var folder = Files.createTempDirectory(parent, "balsa-pairs-");
-        Closeable deletion = () -> FileDisk.deleteDirectory(folder);
+        var directory = Files.createTempDirectory(parent, "balsa-pairs-");
+        Closeable deletion = () -> FileDisk.deleteDirectory(directory);
         parts.add(deletion);
-        return StoreOpener.onDisk(folder, true, parts);
+        return StoreOpener.onDisk(directory, true, parts);
     }
 
     private void read(MemberStores stores) throws IOException {

@@ -23,24 +23,33 @@ public final class StorageOpener {
     /// The open stores of a member.
     ///
     /// @param cluster the cluster that they belong to
-    /// @param pairs the directory of the on-disk engine
+    /// @param engineDirectory the directory of the on-disk engine
     /// @param claim closed if the member fails to start, which releases a newly initialized data
     ///   directory
     public record Disks(
-            long cluster, LogStore log, DiskSnapshots snapshots, Path pairs, Closeable claim) {}
+            long cluster,
+            LogStore log,
+            DiskSnapshots snapshots,
+            Path engineDirectory,
+            Closeable claim) {}
 
     public static Disks open(ServerConfig config, OpenResources parts) throws StartException {
         var directory = Preflight.check(config, parts);
-        var folder = config.node().dataDirectory();
+        var dataPath = config.node().dataDirectory();
         try {
             var stores = stores(config, directory);
             var log = parts.add(stores.log());
             var snapshots = parts.add(stores.snapshots());
-            stores.repairs().forEach(repair -> LOG.warn("in {}: {}", folder, repair));
-            var pairs = directory.subdirectory(StoreOpener.FOLDER);
-            return new Disks(ClusterId.inForce(config), log, snapshots, pairs, directory.claim());
+            stores.repairs().forEach(repair -> LOG.warn("in {}: {}", dataPath, repair));
+            var engineDirectory = directory.subdirectory(StoreOpener.DIRECTORY);
+            return new Disks(
+                    ClusterId.effective(config),
+                    log,
+                    snapshots,
+                    engineDirectory,
+                    directory.claim());
         } catch (IOException failure) {
-            throw StartExceptions.data(folder, failure);
+            throw StartExceptions.data(dataPath, failure);
         }
     }
 

@@ -15,28 +15,29 @@ import java.nio.file.Path;
 /// Creates the empty store, which the member then restores from its snapshot and its log.
 final class StoreOpener {
     /// The on-disk engine's subdirectory in a data directory. It exists only with that engine.
-    static final String FOLDER = "pairs-rocksdb";
+    static final String DIRECTORY = "pairs-rocksdb";
 
     private StoreOpener() {}
 
-    /// @param folder for the engine's files; anything left by a previous run is deleted
-    static KvStore open(ServerConfig config, Path folder, OpenResources parts)
+    /// @param directory for the engine's files; anything left by a previous run is deleted
+    static KvStore open(ServerConfig config, Path directory, OpenResources parts)
             throws StartException {
         try {
-            FileDisk.deleteDirectory(folder);
+            FileDisk.deleteDirectory(directory);
             if (config.storage().engine() == Engine.MEMORY) {
                 return new KvStore();
             }
-            return onDisk(folder, config.storage().compresses(), parts);
+            return onDisk(directory, config.storage().compresses(), parts);
         } catch (IOException failure) {
             throw StartExceptions.data(config.node().dataDirectory(), failure);
         }
     }
 
-    /// A store with its key-values in `folder`, which must be empty or absent.
-    static KvStore onDisk(Path folder, boolean compresses, OpenResources parts) throws IOException {
+    /// A store with its key-values in `directory`, which must be empty or absent.
+    static KvStore onDisk(Path directory, boolean compresses, OpenResources parts)
+            throws IOException {
         RocksLibrary.load();
-        return new KvStore(parts.add(RocksStore.create(folder, compresses)));
+        return new KvStore(parts.add(RocksStore.create(directory, compresses)));
     }
 
     /// Where a running member sorts key-values for a backup.

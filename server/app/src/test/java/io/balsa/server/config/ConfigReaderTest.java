@@ -284,19 +284,19 @@ class ConfigReaderTest {
     }
 
     @Test
-    void saysWhichFileItCannotRead(@TempDir Path folder) {
-        var missing = folder.resolve("none.toml");
+    void saysWhichFileItCannotRead(@TempDir Path directory) {
+        var missing = directory.resolve("none.toml");
         assertThatThrownBy(() -> ConfigReader.read(missing, Overrides.none()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith(missing + ": does not exist; make it")
                 .hasMessageNotContaining("Exception");
-        assertThatThrownBy(() -> ConfigReader.read(folder, Overrides.none()))
-                .hasMessage(folder + ": cannot be read (Is a directory); name another");
+        assertThatThrownBy(() -> ConfigReader.read(directory, Overrides.none()))
+                .hasMessage(directory + ": cannot be read (Is a directory); name another");
     }
 
     @Test
-    void saysThatAFileIsNoText(@TempDir Path folder) throws Exception {
-        var file = Files.write(folder.resolve("balsa.toml"), new byte[] {(byte) 0xFF, 0});
+    void saysThatAFileIsNoText(@TempDir Path directory) throws Exception {
+        var file = Files.write(directory.resolve("balsa.toml"), new byte[] {(byte) 0xFF, 0});
 
         assertThatThrownBy(() -> ConfigReader.read(file, Overrides.none()))
                 .hasMessageStartingWith(file + ": is no text in UTF-8");

@@ -140,7 +140,7 @@ class EveryFieldTest {
         var config = parse("storage.engine = \"rocksdb\"\nstorage.enable_compression = false");
 
         assertThat(config.storage().engine()).isEqualTo(Engine.ROCKSDB);
-        assertThat(config.storage().idleKeys()).isEmpty();
+        assertThat(config.storage().unusedKeys()).isEmpty();
         assertThat(config.limits().store().bytesMax()).isEqualTo(16L << 30);
     }
 
@@ -159,11 +159,11 @@ class EveryFieldTest {
                         unapplied_bytes_max = 7
                         """);
 
-        var usual = NodeLimits.DEFAULT;
+        var defaults = NodeLimits.DEFAULT;
         assertThat(config.limits().member())
                 .isEqualTo(
                         new NodeLimits(
-                                usual.commandBytesMax(),
+                                defaults.commandBytesMax(),
                                 1,
                                 2,
                                 3,
@@ -171,7 +171,7 @@ class EveryFieldTest {
                                 5,
                                 6,
                                 7,
-                                usual.requestTimeoutNanos()));
+                                defaults.requestTimeoutNanos()));
     }
 
     @Test
@@ -225,7 +225,7 @@ class EveryFieldTest {
         assertThat(config.logging()).isEqualTo(new Logging(Level.INFO, Format.TEXT, Audit.OFF));
         assertThat(config.metrics()).isEqualTo(new Metrics(true, null));
         assertThat(config.storage().log()).isEqualTo(LogKind.SEGMENTED);
-        assertThat(config.storage().idleKeys()).isEmpty();
+        assertThat(config.storage().unusedKeys()).isEmpty();
     }
 
     @ParameterizedTest

@@ -21,19 +21,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 class SecurityTest {
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final Map<String, String> settings = new HashMap<>();
 
     @BeforeEach
     void writeFiles() throws IOException {
-        var files = new TestCertificates(folder);
+        var files = new TestCertificates(directory);
         settings.putAll(files.settings("tls", "clients"));
         settings.putAll(files.settings("peer_tls", "peers"));
         settings.put("tls.client_cert_auth", "true");
         settings.put("admin.token_file", files.token("0123456789abcdef").toString());
         settings.put("admin.client_cert_auth", "true");
-        var secret = Files.writeString(folder.resolve("secret"), "fedcba9876543210");
+        var secret = Files.writeString(directory.resolve("secret"), "fedcba9876543210");
         settings.put("cluster.secret_file", secret.toString());
     }
 
@@ -44,14 +44,14 @@ class SecurityTest {
         assertThat(security.clients())
                 .satisfies(tls -> {
                     assertThat(tls.demandsCertificate()).isTrue();
-                    assertThat(tls.files().authorities()).isEqualTo(folder.resolve("ca.pem"));
+                    assertThat(tls.files().authorities()).isEqualTo(directory.resolve("ca.pem"));
                 });
         var own =
                 new TlsFiles.CertificateAndKey(
-                        folder.resolve("peers.pem"), folder.resolve("peers-key.pem"));
+                        directory.resolve("peers.pem"), directory.resolve("peers-key.pem"));
         assertThat(security.peers())
-                .isEqualTo(new TlsFiles(own, folder.resolve("ca.pem")).asPeer());
-        assertThat(security.admin().token()).isEqualTo(new TokenFile(folder.resolve("token")));
+                .isEqualTo(new TlsFiles(own, directory.resolve("ca.pem")).asPeer());
+        assertThat(security.admin().token()).isEqualTo(new TokenFile(directory.resolve("token")));
         assertThat(security.admin().admitsCertificates()).isTrue();
         assertThat(security.secret()).isNotNull();
         assertThat(security.toString()).doesNotContain("0123456789abcdef", "fedcba9876543210");
@@ -87,14 +87,14 @@ class SecurityTest {
 
     @Test
     void wantsASecretThatCannotBeGuessed() throws Exception {
-        Files.writeString(folder.resolve("secret"), "balsa\n");
+        Files.writeString(directory.resolve("secret"), "balsa\n");
 
         expect("holds no shared secret: write 16 to 1024 visible characters into it");
     }
 
     @Test
     void refusesAPeerCertificateOfAnotherAuthority() throws Exception {
-        TestAuthority.named("another").issue("peers").write(folder, "peers");
+        TestAuthority.named("another").issue("peers").write(directory, "peers");
 
         expect("peer_tls.cert_file: other members would refuse");
     }
@@ -109,15 +109,15 @@ class SecurityTest {
 
     @Test
     void looksIntoTheFilesAndTellsAllThatIsWrongAtOnce() throws Exception {
-        Files.delete(folder.resolve("clients-key.pem"));
-        Files.writeString(folder.resolve("peers.pem"), "hello");
-        Files.writeString(folder.resolve("token"), "secret");
+        Files.delete(directory.resolve("clients-key.pem"));
+        Files.writeString(directory.resolve("peers.pem"), "hello");
+        Files.writeString(directory.resolve("token"), "secret");
 
         assertThatThrownBy(() -> ConfigReader.withoutFile(settings))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("tls.key_file: " + folder.resolve("clients-key.pem"))
+                .hasMessageContaining("tls.key_file: " + directory.resolve("clients-key.pem"))
                 .hasMessageContaining("does not exist: make it, or name another")
-                .hasMessageContaining("peer_tls.cert_file: " + folder.resolve("peers.pem"))
+                .hasMessageContaining("peer_tls.cert_file: " + directory.resolve("peers.pem"))
                 .hasMessageContaining("-----BEGIN CERTIFICATE-----")
                 .hasMessageContaining("holds no token: write 16 to 1024 visible characters")
                 .hasMessageNotContaining("secret");
@@ -131,7 +131,7 @@ class SecurityTest {
                 key_file = '%s'
                 cert_file = '%s'
                 """
-                        .formatted(settings.get("tls.key_file"), folder.resolve("nowhere.pem"));
+                        .formatted(settings.get("tls.key_file"), directory.resolve("nowhere.pem"));
 
         assertThatThrownBy(() -> ConfigReader.parse("config.toml", text, Map.of()))
                 .hasMessageContaining("config.toml:3: tls.cert_file: ")

@@ -101,7 +101,7 @@ class ConsoleMembersTest {
     }
 
     private Server start(String command) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.remove("cluster.bootstrap");
         var options =
                 command.replace("--node-id ", "--set node.node_id=")

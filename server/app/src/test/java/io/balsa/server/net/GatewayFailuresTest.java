@@ -101,7 +101,7 @@ class GatewayFailuresTest {
         }
 
         @Override
-        public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
+        public <T> CompletableFuture<T> dryRun(long keys, Callable<T> task) {
             return compute(task);
         }
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class DiskSyncLatencyTest {
     private static final long MILLI = 1_000_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private long now;
 
     @Test
@@ -54,7 +54,7 @@ class DiskSyncLatencyTest {
 
     @Test
     void aFullDiskIsNoReasonNotToStart() throws Exception {
-        var full = new SlowDisk(FileDisk.open(folder.resolve("disk")), MILLI);
+        var full = new SlowDisk(FileDisk.open(directory.resolve("disk")), MILLI);
         full.isFull = true;
         var preflight = new Preflight(ConfigReader.withoutFile(Map.of()), () -> now);
 
@@ -93,19 +93,19 @@ class DiskSyncLatencyTest {
     void isConcernedFromATenthOfTheElectionTimeoutOn() {
         var probe = new DiskSyncLatency(50, 20 * MILLI, 20 * MILLI);
 
-        assertThat(probe.concern(200 * MILLI)).isNull();
-        assertThat(probe.concern(199 * MILLI))
+        assertThat(probe.warning(200 * MILLI)).isNull();
+        assertThat(probe.warning(199 * MILLI))
                 .isEqualTo(
                         "a write to it took 20 ms to be durable (the 99th percentile of 50), more"
                                 + " than a tenth of raft.election_timeout_ms, 199: use a faster"
                                 + " disk, or raise that to 200 or more on all members");
         assertThat(probe.isTooSlowFor(20 * MILLI)).isFalse();
         assertThat(probe.isTooSlowFor(19 * MILLI)).isTrue();
-        assertThat(probe.concern(19 * MILLI)).contains("more than all of");
+        assertThat(probe.warning(19 * MILLI)).contains("more than all of");
     }
 
     private Disk disk(long writeNanos) throws IOException {
-        return new SlowDisk(FileDisk.open(folder.resolve("disk")), writeNanos);
+        return new SlowDisk(FileDisk.open(directory.resolve("disk")), writeNanos);
     }
 
     /// A real disk on which each write takes this long, on the clock of the test.

@@ -27,14 +27,14 @@ class LogDirectoriesTest {
     private static final EntryId BASE = new EntryId(2, 40);
     private static final Ballot BALLOT = new Ballot(3, MemberId.of(2));
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static LogDirectories open(DataDirectory directory) throws IOException {
         return new LogDirectories(directory, SegmentedLog.PAGE_BYTES);
     }
 
     private DataDirectory directory() throws IOException {
-        return DataDirectory.open(folder, 1, MemberId.of(1));
+        return DataDirectory.open(directory, 1, MemberId.of(1));
     }
 
     /// More than is read at once.
@@ -60,9 +60,9 @@ class LogDirectoriesTest {
 
     private void assertHolds(LogKind kind) throws IOException {
         try (var directory = directory()) {
-            var folders = open(directory);
-            assertThat(folders.present(other(kind))).isEqualTo(kind);
-            try (var log = folders.files(kind).open()) {
+            var directories = open(directory);
+            assertThat(directories.present(other(kind))).isEqualTo(kind);
+            try (var log = directories.files(kind).open()) {
                 assertThat(log.recovery().ballot()).isEqualTo(BALLOT);
                 assertThat(log.recovery().log().previous()).isEqualTo(BASE);
                 assertThat(log.read(BASE.index() + 1, 100, Long.MAX_VALUE)).isEqualTo(entries());
@@ -75,11 +75,11 @@ class LogDirectoriesTest {
     void copiesALogWithItsBallotAndBase(LogKind from) throws IOException {
         create(from);
         try (var directory = directory()) {
-            var folders = open(directory);
-            try (var log = folders.files(from).open()) {
-                folders.copy(log, other(from));
+            var directories = open(directory);
+            try (var log = directories.files(from).open()) {
+                directories.copy(log, other(from));
             }
-            folders.keepOnly(other(from));
+            directories.keepOnly(other(from));
         }
         assertHolds(other(from));
     }
@@ -90,15 +90,15 @@ class LogDirectoriesTest {
             throws IOException {
         create(LogKind.SEGMENTED);
         try (var directory = directory()) {
-            var folders = open(directory);
-            try (var log = folders.files(LogKind.SEGMENTED).open()) {
-                folders.copy(log, LogKind.ROCKSDB);
+            var directories = open(directory);
+            try (var log = directories.files(LogKind.SEGMENTED).open()) {
+                directories.copy(log, LogKind.ROCKSDB);
             }
         }
         try (var directory = directory()) {
-            var folders = open(directory);
-            assertThat(folders.present(wanted)).isEqualTo(wanted);
-            folders.keepOnly(wanted);
+            var directories = open(directory);
+            assertThat(directories.present(wanted)).isEqualTo(wanted);
+            directories.keepOnly(wanted);
         }
         assertHolds(wanted);
     }
@@ -106,13 +106,13 @@ class LogDirectoriesTest {
     @Test
     void forgetsACopyThatIsNotComplete() throws IOException {
         create(LogKind.SEGMENTED);
-        Files.createDirectories(folder.resolve("log-rocksdb.new/database"));
+        Files.createDirectories(directory.resolve("log-rocksdb.new/database"));
         try (var directory = directory()) {
-            var folders = open(directory);
-            assertThat(folders.present(LogKind.ROCKSDB)).isEqualTo(LogKind.SEGMENTED);
-            folders.keepOnly(LogKind.SEGMENTED);
+            var directories = open(directory);
+            assertThat(directories.present(LogKind.ROCKSDB)).isEqualTo(LogKind.SEGMENTED);
+            directories.keepOnly(LogKind.SEGMENTED);
         }
-        assertThat(folder.resolve("log-rocksdb.new")).doesNotExist();
+        assertThat(directory.resolve("log-rocksdb.new")).doesNotExist();
         assertHolds(LogKind.SEGMENTED);
     }
 

@@ -17,22 +17,23 @@ class PeerListWarningsTest {
 
     @Test
     void hasNothingToSayOfAListThatIsRight() throws Exception {
-        assertThat(contradiction(Map.of("cluster.peers", "2=h:2"), TWO)).isNull();
-        assertThat(contradiction(Map.of(), TWO)).isNull();
+        assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:2"), TWO)).isNull();
+        assertThat(membershipMismatch(Map.of(), TWO)).isNull();
         var joining = Map.of("cluster.peers", "2=h:2", "cluster.join", "true");
-        assertThat(contradiction(joining, TWO)).isNull();
-        assertThat(contradiction(joining, membership(Map.of(2L, "h:2")))).isNull();
+        assertThat(membershipMismatch(joining, TWO)).isNull();
+        assertThat(membershipMismatch(joining, membership(Map.of(2L, "h:2")))).isNull();
     }
 
     @Test
     void tellsWhatTheListSaysAndWhatTheLogSays() throws Exception {
-        assertThat(contradiction(Map.of("cluster.peers", "2=h:3"), TWO))
+        assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:3"), TWO))
                 .isEqualTo(
                         "the configuration lists the members {1=127.0.0.1:2380, 2=h:3}, but by the"
                                 + " log of the cluster they are {1=127.0.0.1:2380, 2=h:2}: the log"
                                 + " counts, and changes by commands such as 'balsa cluster move',"
                                 + " not by its members' configurations");
-        assertThat(contradiction(Map.of("cluster.peers", "2=h:2,3=h:3"), TWO)).contains("3=h:3}");
+        assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:2,3=h:3"), TWO))
+                .contains("3=h:3}");
     }
 
     /// They are told whom they join by the first members, which may have gone since.
@@ -41,7 +42,7 @@ class PeerListWarningsTest {
         var joining =
                 Map.of("cluster.peers", "2=h:2,3=h:3", "cluster.join", "true", "node.node_id", "4");
 
-        assertThat(contradiction(joining, membership(Map.of(2L, "h:9", 4L, "h:3")))).isNull();
+        assertThat(membershipMismatch(joining, membership(Map.of(2L, "h:9", 4L, "h:3")))).isNull();
     }
 
     @Test
@@ -57,9 +58,9 @@ class PeerListWarningsTest {
         assertThat(StartupWarnings.move(moved, Membership.NONE)).isNull();
     }
 
-    private static @Nullable String contradiction(Map<String, String> settings, Membership known)
-            throws Exception {
-        return StartupWarnings.contradiction(ConfigReader.withoutFile(settings), known);
+    private static @Nullable String membershipMismatch(
+            Map<String, String> settings, Membership known) throws Exception {
+        return StartupWarnings.membershipMismatch(ConfigReader.withoutFile(settings), known);
     }
 
     private static Membership membership(Map<Long, String> addresses) {

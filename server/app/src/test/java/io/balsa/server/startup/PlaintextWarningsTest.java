@@ -21,7 +21,7 @@ class PlaintextWarningsTest {
                     "node.listen_addr", "[::]:2380",
                     "node.advertise_addr", "127.0.0.1:2380");
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void saysNothingOfWhatOnlyThisMachineReaches() throws Exception {
@@ -61,7 +61,7 @@ class PlaintextWarningsTest {
 
     @Test
     void isSatisfiedWithTls() throws Exception {
-        var files = new TestCertificates(folder);
+        var files = new TestCertificates(directory);
         var settings = new HashMap<>(EVERYWHERE);
         settings.putAll(files.settings("tls", "clients"));
         settings.putAll(files.settings("peer_tls", "peers"));
@@ -72,7 +72,7 @@ class PlaintextWarningsTest {
     @Test
     void saysWhatASharedSecretDoesNotKeepOut() throws Exception {
         var settings = new HashMap<>(EVERYWHERE);
-        var secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef");
+        var secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef");
         settings.put("cluster.secret_file", secret.toString());
 
         assertThat(warnings(settings).getLast())

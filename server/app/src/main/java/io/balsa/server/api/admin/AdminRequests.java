@@ -29,7 +29,7 @@ final class AdminRequests {
         var millis = Integer.toUnsignedLong(request.getTimeoutMs());
         var within =
                 millis == 0
-                        ? ClusterChange.AddLearner.PATIENCE_NANOS
+                        ? ClusterChange.AddLearner.DEFAULT_TIMEOUT_NANOS
                         : MILLISECONDS.toNanos(millis);
         var learner =
                 new ClusterChange.AddLearner(
@@ -66,7 +66,7 @@ final class AdminRequests {
 
     static Conditional of(TransferRequest request) {
         var to = request.getTo();
-        return new ClusterChange.Transfer(to == 0 ? null : id(to)).always();
+        return new ClusterChange.Transfer(to == 0 ? null : id(to)).unconditional();
     }
 
     static SortedMap<MemberId, String> addresses(List<MemberAddress> members) {
@@ -98,6 +98,6 @@ final class AdminRequests {
             ClusterChange request, boolean isExpected, io.balsa.wire.v1.EntryId expected) {
         return isExpected
                 ? new Conditional(request, new EntryId(expected.getTerm(), expected.getIndex()))
-                : request.always();
+                : request.unconditional();
     }
 }

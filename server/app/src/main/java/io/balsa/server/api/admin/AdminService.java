@@ -58,7 +58,7 @@ public final class AdminService implements AutoCloseable {
             Readiness readiness,
             V1Errors errors,
             String peerAddress) {
-        this.group = changes.group();
+        this.group = changes.admin();
         this.changes = changes;
         this.requests = requests;
         this.readiness = readiness;
@@ -115,7 +115,8 @@ public final class AdminService implements AutoCloseable {
     }
 
     private Request<MembershipResponse> init(InitRequest request) throws StatusException {
-        return changes.found(valid(() -> first(request.getMembersList()))).map(this::membership);
+        return changes.bootstrap(valid(() -> first(request.getMembersList())))
+                .map(this::membership);
     }
 
     private SortedMap<MemberId, String> first(List<io.balsa.wire.v1.MemberAddress> members) {

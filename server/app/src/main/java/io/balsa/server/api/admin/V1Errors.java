@@ -82,7 +82,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case INVALID, TOO_LARGE -> Status.INVALID_ARGUMENT;
             case OUT_OF_RANGE -> Status.OUT_OF_RANGE;
             case UNKNOWN_MEMBER -> Status.NOT_FOUND;
-            case NOT_FOUND, CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, REFUSED ->
+            case NOT_FOUND, CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, CHANGE_REJECTED ->
                     Status.FAILED_PRECONDITION;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
@@ -103,7 +103,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case TOO_LARGE -> Reason.REASON_TOO_LARGE;
             case SESSION_LOST -> Reason.REASON_SESSION_LOST;
             case ALREADY_BOOTSTRAPPED -> Reason.REASON_ALREADY_INITIALIZED;
-            case REFUSED -> Reason.REASON_CHANGE_REJECTED;
+            case CHANGE_REJECTED -> Reason.REASON_CHANGE_REJECTED;
             case NO_LEADER -> noLeader();
             case NOT_LEADER -> Reason.REASON_NOT_LEADER;
             case LEADER_CHANGED -> Reason.REASON_LEADER_CHANGED;
@@ -117,7 +117,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
     }
 
     private Reason noLeader() {
-        return NotAMember.obstacle(state.get()) == null
+        return NotAMember.rejectionReason(state.get()) == null
                 ? Reason.REASON_NO_LEADER
                 : Reason.REASON_NOT_A_MEMBER;
     }

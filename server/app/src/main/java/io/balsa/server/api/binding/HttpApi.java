@@ -123,7 +123,7 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
             case UNAUTHENTICATED -> 401;
             case PERMISSION_DENIED -> 403;
             case NOT_FOUND, UNKNOWN_MEMBER -> 404;
-            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, REFUSED -> 409;
+            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, CHANGE_REJECTED -> 409;
             case TOO_LARGE -> 413;
             case OVERLOADED -> 429;
             case UNREADABLE_COMMAND -> 500;

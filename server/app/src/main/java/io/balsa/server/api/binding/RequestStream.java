@@ -85,7 +85,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     }
 
     private static RequestFailure noRoom() {
-        return RequestFailure.refused(
+        return RequestFailure.rejected(
                 FailureCategory.OVERLOADED,
                 "too many stream requests are pending or have unread responses:"
                         + " send fewer at a time, or use another member");

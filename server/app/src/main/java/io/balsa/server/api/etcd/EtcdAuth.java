@@ -188,7 +188,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
         var withoutPassword = change(change.apply(""));
         return password == null
                 ? withoutPassword
-                : withoutPassword.doing(call ->
+                : withoutPassword.withAction(call ->
                         login.passwords()
                                 .hash(call.requester(), password)
                                 .thenCompose(hash ->

@@ -88,7 +88,8 @@ public final class EtcdCluster {
     private Request<MemberAddResponse> memberAdd(MemberAddRequest request) throws StatusException {
         var address = address(request.getPeerURLsList());
         return changes.request(
-                        new ClusterChange.AddNewMember(address, !request.getIsLearner()).always())
+                        new ClusterChange.AddNewMember(address, !request.getIsLearner())
+                                .unconditional())
                 .map(entry -> added(address, entry));
     }
 
@@ -132,8 +133,8 @@ public final class EtcdCluster {
             throws StatusException {
         var id = id(number);
         var wanted = change.apply(new TreeSet<>(Set.of(id)));
-        var request = changes.request(new ClusterChange.Immediate(wanted).always());
-        return request.doing(call -> {
+        var request = changes.request(new ClusterChange.Immediate(wanted).unconditional());
+        return request.withAction(call -> {
             var membership = store.state().membership();
             if (!membership.members().contains(id)) {
                 throw EtcdErrors.MEMBER_NOT_FOUND.asException();
@@ -149,7 +150,7 @@ public final class EtcdCluster {
             throws StatusException {
         var address = new TreeMap<MemberId, String>();
         address.put(id(request.getID()), address(request.getPeerURLsList()));
-        return changes.request(new ClusterChange.Move(address).always())
+        return changes.request(new ClusterChange.Move(address).unconditional())
                 .map(entry ->
                         MemberUpdateResponse.newBuilder()
                                 .setHeader(header())

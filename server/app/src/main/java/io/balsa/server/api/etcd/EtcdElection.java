@@ -81,7 +81,7 @@ public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
     private LeaderResponse response(Leader leader) {
         return LeaderResponse.newBuilder()
                 .setHeader(headers.of(leader.term(), leader.revision()))
-                .setKv(EtcdMessages.keyValue(leader.pair()))
+                .setKv(EtcdMessages.keyValue(leader.keyValue()))
                 .build();
     }
 

@@ -67,7 +67,7 @@ final class EtcdErrors {
             case TOO_LARGE -> invalid("request is too large");
             case OUT_OF_RANGE -> etcd(Status.OUT_OF_RANGE, message);
             case NOT_FOUND -> etcd(Status.NOT_FOUND, message);
-            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, REFUSED ->
+            case CONFLICT, SESSION_LOST, ALREADY_BOOTSTRAPPED, CHANGE_REJECTED ->
                     etcd(Status.FAILED_PRECONDITION, message);
             // etcd's clients log in when they see this code with this message.
             case UNAUTHENTICATED ->

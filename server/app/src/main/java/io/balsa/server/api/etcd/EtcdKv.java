@@ -52,8 +52,8 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
         var query = EtcdRequests.stream(request);
         var consistency = EtcdRequests.consistency(request);
         return requests.read(query, consistency)
-                .costing(WorkClass.WAITING, 1)
-                .doing(call -> {
+                .withCost(WorkClass.WAITING, 1)
+                .withAction(call -> {
                     var stream =
                             new RangeStream(
                                     (piece, how) -> call.run(requests.read(piece, how)),

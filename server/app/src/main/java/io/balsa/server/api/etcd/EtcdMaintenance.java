@@ -133,8 +133,8 @@ public final class EtcdMaintenance {
         var isRaising = request.getAction() == AlarmAction.ACTIVATE;
         var command = new RejectPuts(isRaising);
         return requests.command(command)
-                .costing(WorkClass.ADMINISTRATION, 1)
-                .doing(call -> {
+                .withCost(WorkClass.ADMINISTRATION, 1)
+                .withAction(call -> {
                     if (isRaising && type != AlarmType.NOSPACE) {
                         throw EtcdErrors.unsupported("only NOSPACE can be raised by hand")
                                 .asException();
@@ -295,8 +295,8 @@ public final class EtcdMaintenance {
             throw EtcdErrors.BAD_TRANSFEREE.asException();
         }
         var target = MemberId.of(request.getTargetID());
-        var transfer = changes.request(new ClusterChange.Transfer(target).always());
-        return transfer.doing(
+        var transfer = changes.request(new ClusterChange.Transfer(target).unconditional());
+        return transfer.withAction(
                         call -> {
                             var state = store.state();
                             if (!state.member().equals(state.leader())) {

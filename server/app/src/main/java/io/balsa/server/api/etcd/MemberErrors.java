@@ -31,7 +31,7 @@ final class MemberErrors {
     }
 
     private static Status of(RequestFailure failure) {
-        return switch (failure.refusal()) {
+        return switch (failure.rejection()) {
             case ChangeRejection.NotCaughtUp _ -> NOT_IN_SYNC;
             case ChangeRejection.NoMajorityLeft _, ChangeRejection.EmptyMembership _ ->
                     TOO_FEW_MEMBERS;

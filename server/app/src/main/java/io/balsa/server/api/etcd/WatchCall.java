@@ -132,7 +132,7 @@ final class WatchCall implements WatchClient {
     }
 
     @Override
-    public void onRefused(String reason, long revision) {
+    public void onRejected(String reason, long revision) {
         send(
                 revision,
                 WatchResponse.newBuilder()
@@ -258,7 +258,7 @@ final class WatchCall implements WatchClient {
         private void onFailure(Throwable failure) {
             var problem = RequestFailure.problem(failure);
             if (isCreating && problem != null) {
-                stream.refuse("etcdserver: " + problem.message());
+                stream.reject("etcdserver: " + problem.message());
             } else {
                 stream.close();
                 // Clients resume their watches after UNAVAILABLE, and give them up after other

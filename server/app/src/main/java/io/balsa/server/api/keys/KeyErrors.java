@@ -16,7 +16,7 @@ final class KeyErrors {
                 status,
                 body -> {
                     body.put("error", failure.getMessage());
-                    if (failure.outcome() != Outcome.REFUSED) {
+                    if (failure.outcome() != Outcome.REJECTED) {
                         body.put("may_have_happened", failure.mayHaveHappened());
                     }
                 });

@@ -16,10 +16,10 @@ record LeaseList(Leases leases) implements HttpApi.Route {
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
         // One key more shows that there are more.
-        return leases.some(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
+        return leases.summary(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
     }
 
-    private static HttpResponse form(Leases.Some some) {
+    private static HttpResponse form(Leases.Summary some) {
         return Json.response(
                 200,
                 body -> {

@@ -51,7 +51,7 @@ public final class AdmissionController implements AutoCloseable {
         }
     }
 
-    /// Completes when the claimant's budget has capacity for `units` of work.
+    /// Completes when the requester's budget has capacity for `units` of work.
     public CompletableFuture<FairQueue.Permit> admit(
             Requester requester, WorkClass work, int units) {
         if (work != WorkClass.PROBE
@@ -94,7 +94,7 @@ public final class AdmissionController implements AutoCloseable {
 
     /// Runs the dry run of a transaction that may visit `keys` keys. Clients of other members
     /// depend on the apply threads too, so the owner is always limited to a share of their time.
-    public <T> CompletableFuture<T> rehearse(Requester requester, long keys, Callable<T> task) {
+    public <T> CompletableFuture<T> dryRun(Requester requester, long keys, Callable<T> task) {
         return workers.run(
                 requester,
                 costNanos ->

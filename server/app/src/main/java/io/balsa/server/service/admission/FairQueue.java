@@ -66,7 +66,7 @@ public final class FairQueue {
         List<Runnable> outcomes;
         synchronized (this) {
             var owner = owners.computeIfAbsent(requester.owner(), Owner::new);
-            if (owner.waiting == 0 && permits < limits.permitsMax && hasRoom(owner, units)) {
+            if (owner.waiting == 0 && permits < limits.permitsMax && hasCapacity(owner, units)) {
                 return completedFuture(new Permit(owner, units));
             }
             waiter = new Waiter(requester, units, nanoClock.getAsLong(), new CompletableFuture<>());
@@ -82,7 +82,7 @@ public final class FairQueue {
         return requester.cancellation().interrupts(waiter.turn);
     }
 
-    private boolean hasRoom(Owner owner, int units) {
+    private boolean hasCapacity(Owner owner, int units) {
         return owner.units == 0 || units <= limits.ownerUnitsMax - owner.units;
     }
 
@@ -92,7 +92,7 @@ public final class FairQueue {
         review(changed);
         while (permits < limits.permitsMax && !ready.isEmpty()) {
             var owner = ready.removeFirst();
-            if (owner.waiting > 0 && hasRoom(owner, owner.next().units)) {
+            if (owner.waiting > 0 && hasCapacity(owner, owner.next().units)) {
                 outcomes.add(serve(owner, owner.removeNext()));
             }
             review(owner);
@@ -116,7 +116,7 @@ public final class FairQueue {
     }
 
     private void review(Owner owner) {
-        if (owner.waiting > 0 && hasRoom(owner, owner.next().units)) {
+        if (owner.waiting > 0 && hasCapacity(owner, owner.next().units)) {
             ready.add(owner);
         } else if (owner.waiting == 0 && owner.units == 0) {
             owners.remove(owner.key, owner);

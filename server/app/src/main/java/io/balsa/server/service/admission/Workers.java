@@ -68,7 +68,7 @@ public final class Workers implements AutoCloseable {
         return threads;
     }
 
-    /// Runs `task` when the claimant is scheduled. The future completes on the worker, and its
+    /// Runs `task` when the requester is scheduled. The future completes on the worker, and its
     /// dependent stages count as part of the task.
     ///
     /// @param pace maps the cost of a task to the minimum interval between such tasks of its owner,

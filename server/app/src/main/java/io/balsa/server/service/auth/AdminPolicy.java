@@ -17,7 +17,7 @@ public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
 
     /// Why the client may not administer the cluster, and which credentials to send; null if it
     /// may.
-    public @Nullable RequestFailure refusal(Identity client) {
+    public @Nullable RequestFailure rejection(Identity client) {
         if ((!hasToken && !admitsCertificates)
                 || client.token() == Identity.Token.ADMIN
                 || (admitsCertificates && client.hasCertificate())) {
@@ -34,7 +34,7 @@ public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
                 hasToken && client.token() != Identity.Token.NONE
                         ? "invalid admin token: "
                         : "this operation requires admin credentials: ";
-        return RequestFailure.refused(
+        return RequestFailure.rejected(
                 FailureCategory.UNAUTHENTICATED, problem + String.join(", or ", ways));
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /// file is missing or invalid, that is logged once and the old token stays valid.
 public final class AdminToken implements AutoCloseable {
     /// The polling interval. A change takes effect within two polls.
-    public static final Duration PAUSE = Duration.ofSeconds(2);
+    public static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminToken.class);
 
@@ -28,7 +28,7 @@ public final class AdminToken implements AutoCloseable {
     private final ScheduledExecutorService watch;
     private volatile String text;
     private @Nullable String seen;
-    private @Nullable String complaint;
+    private @Nullable String lastWarning;
 
     private AdminToken(TokenFile file, String text) {
         this.file = file;
@@ -39,37 +39,37 @@ public final class AdminToken implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("admin-token").factory());
     }
 
-    /// Reads `file`, and then polls it every [#PAUSE].
+    /// Reads `file`, and then polls it every [#POLL_INTERVAL].
     ///
     /// @throws UnusableException if it contains no valid token
     public static AdminToken open(TokenFile file) throws UnusableException {
-        return open(file, PAUSE);
+        return open(file, POLL_INTERVAL);
     }
 
     /// Reads `file`, and then polls it at the given interval.
-    static AdminToken open(TokenFile file, Duration pause) throws UnusableException {
+    static AdminToken open(TokenFile file, Duration interval) throws UnusableException {
         var token = unwatched(file);
         var _ =
                 token.watch.scheduleWithFixedDelay(
-                        token::look, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+                        token::poll, interval.toNanos(), interval.toNanos(), TimeUnit.NANOSECONDS);
         return token;
     }
 
-    /// Reads `file` without polling it. The caller must call [#look].
+    /// Reads `file` without polling it. The caller must call [#poll].
     static AdminToken unwatched(TokenFile file) throws UnusableException {
         return new AdminToken(file, file.read());
     }
 
     /// Whether this is the current token. Runs in constant time, to prevent timing attacks.
-    boolean matches(String said) {
-        return MessageDigest.isEqual(text.getBytes(UTF_8), said.getBytes(UTF_8));
+    boolean matches(String presented) {
+        return MessageDigest.isEqual(text.getBytes(UTF_8), presented.getBytes(UTF_8));
     }
 
     /// Checks the file once.
-    synchronized void look() {
+    synchronized void poll() {
         try {
             var found = file.read();
-            complaint = null;
+            lastWarning = null;
             if (found.equals(seen) && !found.equals(text)) {
                 text = found;
                 LOG.info(
@@ -79,8 +79,8 @@ public final class AdminToken implements AutoCloseable {
             seen = found;
         } catch (UnusableException unusable) {
             var why = "" + unusable.getMessage();
-            if (why.equals(seen) && !why.equals(complaint)) {
-                complaint = why;
+            if (why.equals(seen) && !why.equals(lastWarning)) {
+                lastWarning = why;
                 LOG.warn("cannot reload the admin token, keeping the old one: {}", why);
             }
             seen = why;

@@ -21,8 +21,8 @@ public record Login(ReplicatedStore store, Passwords passwords, UserTokens token
         var user = store.auth().users().get(name);
         return passwords
                 .check(client, name, password, user == null ? "" : user.passwordHash())
-                .thenCompose(isRight ->
-                        isRight && user != null
+                .thenCompose(isValid ->
+                        isValid && user != null
                                 ? withTokenKey()
                                         .thenApply(users -> Optional.of(tokens.create(users, user)))
                                 : completedFuture(Optional.empty()));

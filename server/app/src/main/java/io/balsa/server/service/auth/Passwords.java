@@ -55,7 +55,7 @@ public final class Passwords implements AutoCloseable {
     private static final int WAITING_MAX = 1_000;
 
     /// Longer passwords are not digested on the caller's thread.
-    private static final int SHORTCUT_CHARACTERS_MAX = 1_024;
+    private static final int FAST_PATH_CHARACTERS_MAX = 1_024;
 
     private static final int MEMORY_KIB = 19 << 10;
     private static final int SPARE_BLOCKS = 8;
@@ -87,7 +87,7 @@ public final class Passwords implements AutoCloseable {
                     () -> new Argon2BytesGenerator.FixedBlockPool(MEMORY_KIB + SPARE_BLOCKS));
 
     /// The digests of verified passwords, by password hash.
-    private final Map<String, byte[]> remembered = Collections.synchronizedMap(recentlyUsed());
+    private final Map<String, byte[]> verified = Collections.synchronizedMap(recentlyUsed());
 
     /// When the fast path last missed, by the hash code of the user name, which may be long.
     /// Guarded by this.
@@ -123,7 +123,7 @@ public final class Passwords implements AutoCloseable {
 
     /// The hash of a new password.
     public CompletableFuture<String> hash(Requester client, String password) {
-        return inTurn(client, () -> newHash(password), _ -> 0);
+        return enqueue(client, () -> newHash(password), _ -> 0);
     }
 
     private String newHash(String password) {
@@ -144,23 +144,23 @@ public final class Passwords implements AutoCloseable {
     /// @param hash empty if there is none: the result is false, and takes just as long
     public CompletableFuture<Boolean> check(
             Requester client, String user, String password, String hash) {
-        var digest = password.length() <= SHORTCUT_CHARACTERS_MAX ? digest(password) : null;
-        Supplier<Boolean> inFull = () -> isRight(password, hash);
-        return switch (shortcut(user, digest, hash)) {
+        var digest = password.length() <= FAST_PATH_CHARACTERS_MAX ? digest(password) : null;
+        Supplier<Boolean> inFull = () -> isValid(password, hash);
+        return switch (fastPath(user, digest, hash)) {
             case HIT -> completedFuture(true);
-            case MISS -> inTurn(client, inFull, isRight -> isRight ? 0 : PAUSE_NANOS);
+            case MISS -> enqueue(client, inFull, isValid -> isValid ? 0 : PAUSE_NANOS);
             case SUSPECT ->
-                    inTurn(
+                    enqueue(
                             new Requester(
                                     new Suspects(client.owner()),
                                     client.connection(),
                                     client.cancellation()),
                             inFull,
-                            isRight -> isRight ? 0 : SUSPICION_NANOS);
+                            isValid -> isValid ? 0 : SUSPICION_NANOS);
         };
     }
 
-    private enum Shortcut {
+    private enum FastPath {
         HIT,
         MISS,
 
@@ -168,34 +168,34 @@ public final class Passwords implements AutoCloseable {
         SUSPECT
     }
 
-    /// The attempts of a network that are [Shortcut#SUSPECT].
+    /// The attempts of a network that are [FastPath#SUSPECT].
     private record Suspects(Object network) {}
 
-    private synchronized Shortcut shortcut(String user, byte @Nullable [] digest, String hash) {
+    private synchronized FastPath fastPath(String user, byte @Nullable [] digest, String hash) {
         var now = nanoClock.getAsLong();
         var missedAt = misses.get(user.hashCode());
         if (missedAt != null && now - missedAt < SUSPICION_NANOS) {
-            return Shortcut.SUSPECT;
+            return FastPath.SUSPECT;
         }
-        if (digest != null && MessageDigest.isEqual(digest, remembered.get(hash))) {
-            return Shortcut.HIT;
+        if (digest != null && MessageDigest.isEqual(digest, verified.get(hash))) {
+            return FastPath.HIT;
         }
         misses.put(user.hashCode(), now);
         return missedAt != null && now - missedAt < 2 * SUSPICION_NANOS
-                ? Shortcut.SUSPECT
-                : Shortcut.MISS;
+                ? FastPath.SUSPECT
+                : FastPath.MISS;
     }
 
-    private boolean isRight(String password, String hash) {
+    private boolean isValid(String password, String hash) {
         var digest = digest(password);
-        var isRight = MessageDigest.isEqual(digest, remembered.get(hash)) || fits(password, hash);
-        if (isRight) {
-            remembered.put(hash, digest);
+        var isValid = MessageDigest.isEqual(digest, verified.get(hash)) || matches(password, hash);
+        if (isValid) {
+            verified.put(hash, digest);
         }
-        return isRight;
+        return isValid;
     }
 
-    private <T> CompletableFuture<T> inTurn(
+    private <T> CompletableFuture<T> enqueue(
             Requester client, Supplier<T> task, ToLongFunction<T> pauseNanos) {
         return queue.acquire(client, 1)
                 .thenCompose(permit ->
@@ -208,7 +208,7 @@ public final class Passwords implements AutoCloseable {
                                                 timer)));
     }
 
-    private static boolean fits(String password, String hash) {
+    private static boolean matches(String password, String hash) {
         if (hash.startsWith(BCRYPT)) {
             return OpenBSDBCrypt.checkPassword(hash, password.toCharArray());
         }

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// verify any other's tokens without keeping state. Clients log in again when a token expires.
 public final class UserTokens {
     /// As in etcd.
-    private static final Duration LIFE = Duration.ofMinutes(5);
+    private static final Duration TTL = Duration.ofMinutes(5);
 
     private static final int KEY_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -34,14 +34,14 @@ public final class UserTokens {
     private static final String NAME = "username";
     private static final String REVISION = "revision";
 
-    /// Only valid tokens are cached, each for at most [#LIFE].
-    private static final int REMEMBERED_MAX = 10_000;
+    /// Only valid tokens are cached, each for at most [#TTL].
+    private static final int CACHE_SIZE_MAX = 10_000;
 
-    private final Map<String, Known> verified = new ConcurrentHashMap<>();
+    private final Map<String, CachedToken> verified = new ConcurrentHashMap<>();
     private final Clock clock;
 
     /// @param key the key that the token was verified with
-    private record Known(Bytes key, Principal.User user, long endMillis) {}
+    private record CachedToken(Bytes key, Principal.User user, long expiryMillis) {}
 
     public UserTokens() {
         this(Clock.systemUTC());
@@ -63,7 +63,7 @@ public final class UserTokens {
         return JWT.create()
                 .withClaim(NAME, user.name())
                 .withClaim(REVISION, user.passwordRevision())
-                .withExpiresAt(clock.instant().plus(LIFE))
+                .withExpiresAt(clock.instant().plus(TTL))
                 .sign(algorithm(state));
     }
 
@@ -74,14 +74,14 @@ public final class UserTokens {
         if (known == null || !known.key.equals(state.tokenKey())) {
             known = verify(state, token);
         }
-        if (known == null || known.endMillis <= clock.millis()) {
+        if (known == null || known.expiryMillis <= clock.millis()) {
             verified.remove(token);
             return null;
         }
         return state.isCurrent(known.user) ? known.user : null;
     }
 
-    private @Nullable Known verify(AuthState state, String token) {
+    private @Nullable CachedToken verify(AuthState state, String token) {
         if (state.tokenKey().isEmpty() || !isSigned(state, token)) {
             return null;
         }
@@ -93,8 +93,8 @@ public final class UserTokens {
                 return null;
             }
             var end = content.getExpiresAtAsInstant().toEpochMilli();
-            var known = new Known(state.tokenKey(), new Principal.User(name, revision), end);
-            if (verified.size() >= REMEMBERED_MAX) {
+            var known = new CachedToken(state.tokenKey(), new Principal.User(name, revision), end);
+            if (verified.size() >= CACHE_SIZE_MAX) {
                 verified.clear();
             }
             verified.put(token, known);

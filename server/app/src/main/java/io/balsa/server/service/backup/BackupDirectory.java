@@ -22,20 +22,20 @@ final class BackupDirectory {
     private static final String SUFFIX = ".db";
     private static final String UNFINISHED = ".part";
 
-    private final Path folder;
+    private final Path directory;
     private final String prefix;
 
     /// @param member the member id, because several members may share the directory
-    BackupDirectory(Path folder, long member) {
-        this.folder = folder;
+    BackupDirectory(Path directory, long member) {
+        this.directory = directory;
         this.prefix = "member-" + member + "-";
     }
 
     /// Saves a backup. The file appears only when it is complete and durable.
     Path save(Instant now, FileDisk.Content content) throws IOException {
-        Files.createDirectories(folder);
-        var file = folder.resolve(prefix + TIME.format(now) + SUFFIX);
-        FileDisk.save(folder.resolve(prefix + UNFINISHED), file, content);
+        Files.createDirectories(directory);
+        var file = directory.resolve(prefix + TIME.format(now) + SUFFIX);
+        FileDisk.save(directory.resolve(prefix + UNFINISHED), file, content);
         return file;
     }
 
@@ -54,10 +54,10 @@ final class BackupDirectory {
     }
 
     private List<Path> all() throws IOException {
-        if (!Files.exists(folder)) {
+        if (!Files.exists(directory)) {
             return List.of();
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             return files.filter(file -> timeOf(file) != null).sorted().toList();
         }
     }

@@ -30,11 +30,11 @@ import java.util.concurrent.ScheduledExecutorService;
 /// backup is retried after a minute.
 public final class ScheduledBackups {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
-    private static final long BETWEEN_LOOKS_SECONDS = 60;
+    private static final long POLL_SECONDS = 60;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Schedule schedule;
-    private final BackupDirectory folder;
+    private final BackupDirectory directory;
     private final ReplicatedStore store;
     private final long cluster;
     private final SortSpace sorting;
@@ -45,14 +45,14 @@ public final class ScheduledBackups {
 
     /// The backup schedule and retention.
     ///
-    /// @param folder the backup directory, created if necessary
+    /// @param directory the backup directory, created if necessary
     /// @param keptMax how many files to keep
-    public record Schedule(Path folder, Duration interval, int keptMax) {}
+    public record Schedule(Path directory, Duration interval, int keptMax) {}
 
     private ScheduledBackups(
             Schedule schedule, ReplicatedStore store, long cluster, SortSpace sorting) {
         this.schedule = schedule;
-        this.folder = new BackupDirectory(schedule.folder, store.state().member().value());
+        this.directory = new BackupDirectory(schedule.directory, store.state().member().value());
         this.store = store;
         this.cluster = cluster;
         this.sorting = sorting;
@@ -68,8 +68,8 @@ public final class ScheduledBackups {
             SortSpace sorting,
             ScheduledExecutorService clock) {
         var backups = new ScheduledBackups(schedule, store, cluster, sorting);
-        var period = Math.min(BETWEEN_LOOKS_SECONDS, Math.max(1, schedule.interval.toSeconds()));
-        var _ = clock.scheduleWithFixedDelay(() -> backups.look(clock), 1, period, SECONDS);
+        var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
+        var _ = clock.scheduleWithFixedDelay(() -> backups.poll(clock), 1, period, SECONDS);
         return backups;
     }
 
@@ -78,19 +78,19 @@ public final class ScheduledBackups {
         return newest;
     }
 
-    private void look(ScheduledExecutorService clock) {
+    private void poll(ScheduledExecutorService clock) {
         if (isBusy || !isDue(Instant.now())) {
             return;
         }
         isBusy = true;
         var _ =
-                store.ask(KvStore::content, Consistency.LINEARIZABLE)
+                store.queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
                         .thenAcceptAsync(this::save, Thread::startVirtualThread)
                         .whenCompleteAsync(
                                 (_, failure) -> {
                                     isBusy = false;
                                     if (failure != null) {
-                                        complain(FailureCauses.of(failure));
+                                        logFailure(FailureCauses.of(failure));
                                     }
                                 },
                                 clock);
@@ -99,9 +99,9 @@ public final class ScheduledBackups {
     /// A backup dated in the future means that the clock was set back. It is ignored.
     private boolean isDue(Instant now) {
         try {
-            newest = folder.newest();
+            newest = directory.newest();
         } catch (IOException unreadable) {
-            complain(unreadable);
+            logFailure(unreadable);
             return false;
         }
         var last = newest;
@@ -114,7 +114,7 @@ public final class ScheduledBackups {
         try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
             var now = Instant.now();
             var file =
-                    folder.save(
+                    directory.save(
                             now,
                             out -> {
                                 var buffered = new BufferedOutputStream(out, BUFFER_BYTES);
@@ -123,18 +123,18 @@ public final class ScheduledBackups {
                             });
             newest = now;
             LOG.info("saved {}", file);
-            folder.keep(schedule.keptMax);
+            directory.keep(schedule.keptMax);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private void complain(Throwable failure) {
+    private void logFailure(Throwable failure) {
         var origin = failure.getCause();
         var cause = origin == null ? failure : origin;
         LOG.warn(
                 "backup to {} failed: {}: {}",
-                schedule.folder,
+                schedule.directory,
                 cause.getClass().getSimpleName(),
                 String.valueOf(cause.getMessage()));
     }

@@ -21,13 +21,13 @@ public final class ByteStrings {
         if (string.isEmpty()) {
             return Bytes.EMPTY;
         }
-        var taker = new Taker();
+        var capture = new ArrayCapture();
         try {
-            UnsafeByteOperations.unsafeWriteTo(string, taker);
+            UnsafeByteOperations.unsafeWriteTo(string, capture);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        var whole = taker.whole;
+        var whole = capture.whole;
         return Bytes.owning(
                 whole != null && whole.length == string.size() ? whole : string.toByteArray());
     }
@@ -37,7 +37,7 @@ public final class ByteStrings {
     }
 
     /// Captures the backing array of a byte string, if it consists of exactly one whole array.
-    private static final class Taker extends ByteOutput {
+    private static final class ArrayCapture extends ByteOutput {
         byte @Nullable [] whole;
 
         @Override

@@ -50,11 +50,11 @@ public final class AutomaticCompaction {
         var compaction = new AutomaticCompaction(store, retention, clock);
         var _ =
                 clock.scheduleWithFixedDelay(
-                        compaction::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+                        compaction::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
     }
 
     /// Skips the measurement if nothing was applied since the last one.
-    private void look() {
+    private void poll() {
         if (isBusy) {
             return;
         }
@@ -65,7 +65,7 @@ public final class AutomaticCompaction {
         }
         isBusy = true;
         var _ =
-                store.ask(Measured::of, Consistency.LOCAL)
+                store.queryAsCluster(Measured::of, Consistency.LOCAL)
                         .whenCompleteAsync((measured, _) -> onMeasured(measured, applied), clock);
     }
 
@@ -75,7 +75,7 @@ public final class AutomaticCompaction {
             return;
         }
         if (measured.isMore()) {
-            look();
+            poll();
             return;
         }
         extent = measured.extent();

@@ -25,7 +25,7 @@ public final class ApplyProbe {
     private CompletableFuture<Optional<String>> latest = completedFuture(Optional.empty());
 
     public ApplyProbe(ReplicatedStore store) {
-        this(() -> store.ask(KvStore::revision, Consistency.LOCAL), TIMEOUT);
+        this(() -> store.queryAsCluster(KvStore::revision, Consistency.LOCAL), TIMEOUT);
     }
 
     ApplyProbe(Supplier<CompletableFuture<?>> localRead, Duration timeout) {

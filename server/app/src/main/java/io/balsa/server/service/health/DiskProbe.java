@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 public final class DiskProbe {
     private static final String FILE = "PROBE";
     private static final long FRESH_NANOS = SECONDS.toNanos(1);
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(2);
+    private static final long TIMEOUT_NANOS = SECONDS.toNanos(2);
 
     private final Path file;
 
@@ -33,9 +33,9 @@ public final class DiskProbe {
     private @Nullable CompletableFuture<Optional<String>> latest;
     private long begun;
 
-    /// @param folder a directory on the disk to check
-    public DiskProbe(Path folder) {
-        this.file = folder.resolve(FILE);
+    /// @param directory a directory on the disk to check
+    public DiskProbe(Path directory) {
+        this.file = directory.resolve(FILE);
     }
 
     /// The problem with the disk, or empty if healthy. Completes within two seconds, never
@@ -45,7 +45,7 @@ public final class DiskProbe {
                 .copy()
                 .completeOnTimeout(
                         Optional.of("the disk has not finished a small write for two seconds"),
-                        PATIENCE_NANOS,
+                        TIMEOUT_NANOS,
                         NANOSECONDS);
     }
 

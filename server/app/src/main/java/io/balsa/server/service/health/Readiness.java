@@ -19,8 +19,8 @@ import java.util.concurrent.ScheduledExecutorService;
 /// Concurrent callers share one check. `grpc.health.v1` reports the result of a separate periodic
 /// check.
 public final class Readiness {
-    private static final long LOOK_MILLIS = 250;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final long POLL_MILLIS = 250;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final HealthStatusManager health = new HealthStatusManager();
     private final ReplicatedStore store;
@@ -28,11 +28,11 @@ public final class Readiness {
     private volatile boolean isReady;
 
     // Guarded by this.
-    private @Nullable CompletableFuture<Report> underWay;
+    private @Nullable CompletableFuture<Report> inFlight;
 
     public Readiness(ReplicatedStore store) {
         this.store = store;
-        tell(false);
+        publish(false);
     }
 
     /// The result of a check.
@@ -47,16 +47,16 @@ public final class Readiness {
     }
 
     /// Starts the periodic check for `grpc.health.v1`.
-    public void follow(ScheduledExecutorService clock) {
-        var _ = clock.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, MILLISECONDS);
+    public void startPolling(ScheduledExecutorService clock) {
+        var _ = clock.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, MILLISECONDS);
     }
 
     /// Without a known leader, the member is not ready, and no read is needed to know that.
-    private void look() {
+    private void poll() {
         if (store.state().leader() == null) {
-            tell(false);
+            publish(false);
         } else {
-            var _ = probe().thenAccept(report -> tell(report.isReady));
+            var _ = probe().thenAccept(report -> publish(report.isReady));
         }
     }
 
@@ -65,7 +65,7 @@ public final class Readiness {
         return isReady;
     }
 
-    private void tell(boolean isReady) {
+    private void publish(boolean isReady) {
         this.isReady = isReady;
         health.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
@@ -76,17 +76,17 @@ public final class Readiness {
     public CompletableFuture<Report> probe() {
         var report = new CompletableFuture<Report>();
         synchronized (this) {
-            if (underWay != null) {
-                return underWay.copy();
+            if (inFlight != null) {
+                return inFlight.copy();
             }
-            underWay = report;
+            inFlight = report;
         }
         var since = System.nanoTime();
         var _ =
-                store.confirm(PATIENCE)
+                store.confirm(TIMEOUT)
                         .whenComplete((_, failure) -> {
                             synchronized (this) {
-                                underWay = null;
+                                inFlight = null;
                             }
                             report.complete(report(since, failure));
                         });

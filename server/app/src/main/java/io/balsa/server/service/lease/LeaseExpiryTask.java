@@ -37,10 +37,10 @@ final class LeaseExpiryTask {
         var expiry = new LeaseExpiryTask(store, leases, tasks);
         var _ =
                 tasks.scheduleWithFixedDelay(
-                        expiry::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+                        expiry::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         var state = store.state();
         while (entries < ENTRIES_MAX && state.member().equals(state.leader())) {
             var due = leases.due(state.term(), BATCH_MAX);
@@ -57,6 +57,6 @@ final class LeaseExpiryTask {
 
     private void onRecorded() {
         entries--;
-        look();
+        poll();
     }
 }

@@ -38,8 +38,8 @@ final class LeaseQuota {
     /// @throws RequestFailure if the user may not have another lease
     void check(String user) throws RequestFailure {
         var granted = byUser.get(user);
-        if (granted != null && !granted.hasRoom()) {
-            throw RequestFailure.refused(
+        if (granted != null && !granted.hasCapacity()) {
+            throw RequestFailure.rejected(
                     FailureCategory.OVERLOADED,
                     ("too many leases: a user may be granted %d per member, an eighth"
                                     + " of limits.leases_max")
@@ -66,7 +66,7 @@ final class LeaseQuota {
             }
         }
 
-        synchronized boolean hasRoom() {
+        synchronized boolean hasCapacity() {
             if (ids.size() >= userLeasesMax && nanoClock.getAsLong() - sweptAt >= SWEEP_NANOS) {
                 sweep();
             }

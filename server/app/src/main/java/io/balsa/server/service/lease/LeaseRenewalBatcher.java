@@ -87,11 +87,12 @@ final class LeaseRenewalBatcher {
             return;
         }
         var _ =
-                store.ask(replica -> check(replica, batch), Consistency.LINEARIZABLE)
+                store.queryAsCluster(replica -> check(replica, batch), Consistency.LINEARIZABLE)
                         .thenCompose(checked ->
                                 record(checked)
                                         .thenAcceptAsync(
-                                                answer -> respond(batch, checked, answer), tasks))
+                                                response -> respond(batch, checked, response),
+                                                tasks))
                         .whenComplete((_, failure) -> {
                             if (failure != null) {
                                 batch.forEach(
@@ -128,8 +129,8 @@ final class LeaseRenewalBatcher {
         return store.executeAsCluster(new RenewLeases(checked.existing));
     }
 
-    private static void respond(List<Renewal> batch, Checked checked, StoreResult answer) {
-        var renewed = (LeaseResult) answer.result();
+    private static void respond(List<Renewal> batch, Checked checked, StoreResult response) {
+        var renewed = (LeaseResult) response.result();
         var ttlMillis = new HashMap<Long, Long>();
         for (var i = 0; i < checked.existing.size(); i++) {
             ttlMillis.put(checked.existing.get(i), renewed.ttlMillis().get(i));
@@ -142,7 +143,7 @@ final class LeaseRenewalBatcher {
             } else {
                 var own = renewal.ids.stream().map(id -> ttlMillis.getOrDefault(id, 0L)).toList();
                 renewal.result.complete(
-                        new StoreResult(answer.at(), new LeaseResult(renewed.revision(), own)));
+                        new StoreResult(response.at(), new LeaseResult(renewed.revision(), own)));
             }
         }
     }

@@ -45,7 +45,7 @@ public final class Leases {
     private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
     /// How many keys of a lease are read at a time.
-    private static final int FEW = 1_000;
+    private static final int KEYS_PER_READ = 1_000;
 
     /// How many leases of a renewal the audit log lists.
     private static final int LOGGED_MAX = 8;
@@ -58,7 +58,7 @@ public final class Leases {
     private static final long STEP_DELAY_MILLIS = 50;
 
     /// One minute of retries.
-    private static final int STEP_TRIES_MAX = 1_200;
+    private static final int STEP_ATTEMPTS_MAX = 1_200;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -135,10 +135,10 @@ public final class Leases {
         }
         var grant =
                 requests.command(new GrantLease(id, Math.max(ttlMillis, limits.ttlMillisMin())));
-        return grant.costing(WorkClass.WRITE, 1)
-                .doing(call -> {
+        return grant.withCost(WorkClass.WRITE, 1)
+                .withAction(call -> {
                     if (clock.size() >= limits.leasesMax()) {
-                        throw RequestFailure.refused(
+                        throw RequestFailure.rejected(
                                 FailureCategory.OVERLOADED,
                                 "too many leases: limits.leases_max is " + limits.leasesMax());
                     }
@@ -167,10 +167,10 @@ public final class Leases {
             return Request.invalid(RequestFailure.of(Problem.LEASE_NOT_FOUND));
         }
         return requests.command(new RevokeLease(id))
-                .costing(WorkClass.WRITE, 1)
-                .doing(call ->
+                .withCost(WorkClass.WRITE, 1)
+                .withAction(call ->
                         store.execute(call, new RevokeLease(id))
-                                .thenCompose(answer -> finish(call, id, answer)));
+                                .thenCompose(response -> finish(call, id, response)));
     }
 
     /// A lease with very many keys is revoked in several steps. The leader takes these steps too,
@@ -179,11 +179,11 @@ public final class Leases {
         if (!(last.result() instanceof LeaseResult(_, var ttlMillis) && ttlMillis.getFirst() > 0)) {
             return completedFuture(last);
         }
-        return nextStep(caller, id, STEP_TRIES_MAX)
+        return nextStep(caller, id, STEP_ATTEMPTS_MAX)
                 .thenCompose(next -> finish(caller, id, next))
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == Problem.LEASE_NOT_FOUND
-                                ? store.ask(KvStore::revision, Consistency.LOCAL)
+                                ? store.queryAsCluster(KvStore::revision, Consistency.LOCAL)
                                         .thenApply(revision ->
                                                 new StoreResult(
                                                         last.at(),
@@ -192,14 +192,14 @@ public final class Leases {
     }
 
     /// The lease is already revoked, so this retries for a long time before it reports an error.
-    private CompletableFuture<StoreResult> nextStep(CallerContext caller, long id, int tries) {
+    private CompletableFuture<StoreResult> nextStep(CallerContext caller, long id, int attempts) {
         return store.execute(caller, new RevokeLease(id))
                 .exceptionallyComposeAsync(
                         failure ->
                                 FailureCauses.of(failure) instanceof RequestFailure known
                                                 && known.category() == FailureCategory.OVERLOADED
-                                                && tries > 1
-                                        ? nextStep(caller, id, tries - 1)
+                                                && attempts > 1
+                                        ? nextStep(caller, id, attempts - 1)
                                         : failedFuture(failure),
                         CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
     }
@@ -208,7 +208,7 @@ public final class Leases {
     /// for one that does not exist.
     public Request<StoreResult> renew(List<Long> ids) {
         return Request.of(call -> renewals.renew(call.principal(), ids))
-                .costing(WorkClass.RENEWAL, Math.max(1, ids.size()))
+                .withCost(WorkClass.RENEWAL, Math.max(1, ids.size()))
                 .loggedAs(
                         AuditEvent.read(
                                 "renew leases",
@@ -227,9 +227,9 @@ public final class Leases {
                     call -> find(call, PermissionCheck.USER, replica -> status(replica, id, 0)));
         }
         return Request.<Found<@Nullable Status>>of(call ->
-                        find(call, toListKeys(id), replica -> status(replica, id, FEW))
+                        find(call, toListKeys(id), replica -> status(replica, id, KEYS_PER_READ))
                                 .thenCompose(found -> withAllKeys(call, id, found)))
-                .costing(WorkClass.RANGE, 1);
+                .withCost(WorkClass.RANGE, 1);
     }
 
     private static PermissionCheck toListKeys(long lease) {
@@ -249,7 +249,7 @@ public final class Leases {
     private CompletableFuture<Found<@Nullable Status>> withAllKeys(
             CallerContext caller, long id, Found<@Nullable Status> found) {
         var first = found.value();
-        if (first == null || first.keys().size() < FEW) {
+        if (first == null || first.keys().size() < KEYS_PER_READ) {
             return completedFuture(found);
         }
         Callable<Found<@Nullable Status>> whole =
@@ -262,13 +262,13 @@ public final class Leases {
     /// Reads a few keys at a time, so that the apply thread is never busy for long.
     private Status readKeys(CallerContext caller, long id, Status first) {
         var keys = new ArrayList<>(first.keys());
-        for (var next = first.keys(); next.size() == FEW; keys.addAll(next)) {
+        for (var next = first.keys(); next.size() == KEYS_PER_READ; keys.addAll(next)) {
             var last = keys.getLast();
             next =
                     store.query(
                                     caller,
                                     toListKeys(id),
-                                    replica -> replica.leaseKeys(id, last, FEW),
+                                    replica -> replica.leaseKeys(id, last, KEYS_PER_READ),
                                     Consistency.LOCAL)
                             .join();
         }
@@ -290,20 +290,21 @@ public final class Leases {
     /// A subset of the cluster's leases.
     ///
     /// @param total the number of all leases
-    public record Some(int total, Map<Long, Status> leases) {}
+    public record Summary(int total, Map<Long, Status> leases) {}
 
     /// The first leases of [#list], each with its first keys.
-    public Request<Some> some(int leasesMax, int keysMax) {
-        return list().doing(call ->
+    public Request<Summary> summary(int leasesMax, int keysMax) {
+        return list().withAction(call ->
                 list(call)
                         .thenCompose(found -> {
                             var ids = found.value();
-                            var some = ids.subList(0, Math.min(ids.size(), leasesMax));
+                            var first = ids.subList(0, Math.min(ids.size(), leasesMax));
                             return store.query(
                                     call,
                                     TO_LIST,
                                     replica ->
-                                            new Some(ids.size(), statuses(replica, some, keysMax)),
+                                            new Summary(
+                                                    ids.size(), statuses(replica, first, keysMax)),
                                     Consistency.LOCAL);
                         }));
     }
@@ -320,13 +321,13 @@ public final class Leases {
     }
 
     private <T extends @Nullable Object> CompletableFuture<Found<T>> find(
-            CallerContext caller, PermissionCheck requirement, Function<KvStore, T> question) {
+            CallerContext caller, PermissionCheck requirement, Function<KvStore, T> reader) {
         return store.query(
                 caller,
                 requirement,
                 replica ->
                         new Found<>(
-                                store.state().term(), replica.revision(), question.apply(replica)),
+                                store.state().term(), replica.revision(), reader.apply(replica)),
                 Consistency.LINEARIZABLE);
     }
 }

@@ -46,7 +46,7 @@ public final class ClientElections {
     /// The leader's key at some revision of the store.
     ///
     /// @param term the Raft term
-    public record Leader(long term, long revision, KeyValue pair) {}
+    public record Leader(long term, long revision, KeyValue keyValue) {}
 
     /// Waits until the client is the leader.
     ///
@@ -61,11 +61,11 @@ public final class ClientElections {
     /// @param createRevision of the [LockHolder]
     public Request<StoreResult> proclaim(Bytes key, long createRevision, Bytes value) {
         return change(key, createRevision, new Put(key, value, null, false))
-                .map(answer -> {
-                    if (answer.result() instanceof TxnResult(_, var succeeded, _) && !succeeded) {
+                .map(response -> {
+                    if (response.result() instanceof TxnResult(_, var succeeded, _) && !succeeded) {
                         throw LockFailure.notLeader();
                     }
-                    return answer;
+                    return response;
                 });
     }
 
@@ -90,8 +90,8 @@ public final class ClientElections {
     /// The current leader.
     public Request<Leader> leader(Bytes name) {
         return first(Locks.queue(name))
-                .map(answer -> {
-                    var leader = leader(answer);
+                .map(response -> {
+                    var leader = leader(response);
                     if (leader == null) {
                         throw LockFailure.noLeader();
                     }
@@ -124,11 +124,11 @@ public final class ClientElections {
     }
 
     /// The leader according to [#first]; null if there is none.
-    static @Nullable Leader leader(StoreResult answer) {
-        var first = ((RangeResult) answer.result()).keyValues();
+    static @Nullable Leader leader(StoreResult response) {
+        var first = ((RangeResult) response.result()).keyValues();
         return first.isEmpty()
                 ? null
-                : new Leader(answer.term(), answer.result().revision(), first.getFirst());
+                : new Leader(response.term(), response.result().revision(), first.getFirst());
     }
 
     WatchHub watches() {

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Notifies a [LockAttempt] once when one of the watched keys was, or may have been, deleted.
 final class DeletionWatch implements WatchClient {
-    private final LockAttempt acquisition;
-    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final LockAttempt attempt;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile @Nullable WatchStream stream;
 
-    DeletionWatch(LockAttempt acquisition) {
-        this.acquisition = acquisition;
+    DeletionWatch(LockAttempt attempt) {
+        this.attempt = attempt;
     }
 
     /// @param revision the first revision at which a deletion counts
@@ -36,7 +36,7 @@ final class DeletionWatch implements WatchClient {
                     new WatchOptions(KeyRange.of(key), revision, Filter.PUTS, false, false, false),
                     0);
         }
-        if (isOver.get()) {
+        if (isClosed.get()) {
             opened.close();
         }
     }
@@ -45,7 +45,7 @@ final class DeletionWatch implements WatchClient {
     ///
     /// @return whether this call ended it
     boolean end() {
-        if (!isOver.compareAndSet(false, true)) {
+        if (!isClosed.compareAndSet(false, true)) {
             return false;
         }
         var opened = stream;
@@ -55,9 +55,9 @@ final class DeletionWatch implements WatchClient {
         return true;
     }
 
-    private void tell() {
+    private void notifyAttempt() {
         if (end()) {
-            acquisition.onDeletion();
+            attempt.onDeletion();
         }
     }
 
@@ -68,30 +68,30 @@ final class DeletionWatch implements WatchClient {
 
     @Override
     public void onEvents(Watcher watcher, EventBatch events, long revision) {
-        tell();
+        notifyAttempt();
     }
 
     @Override
     public void onCancelled(long watchId, String reason, long revision) {
-        tell();
+        notifyAttempt();
     }
 
     @Override
     public void onCompacted(long watchId, long compactedRevision) {
-        tell();
+        notifyAttempt();
     }
 
     @Override
-    public void onRefused(String reason, long revision) {
+    public void onRejected(String reason, long revision) {
         if (end()) {
-            acquisition.fail(RequestFailure.refused(FailureCategory.OVERLOADED, reason));
+            attempt.fail(RequestFailure.rejected(FailureCategory.OVERLOADED, reason));
         }
     }
 
     @Override
     public void onStopped() {
         if (end()) {
-            acquisition.onStopped();
+            attempt.onStopped();
         }
     }
 

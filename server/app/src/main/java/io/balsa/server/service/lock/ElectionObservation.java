@@ -45,7 +45,7 @@ public final class ElectionObservation implements WatchClient {
     private final Bytes queue;
     private final Observer observer;
     private volatile @Nullable WatchStream stream;
-    private volatile boolean isOver;
+    private volatile boolean isClosed;
 
     /// The number of watches created so far. The last one is active if it equals [#watch].
     private long watches;
@@ -68,7 +68,7 @@ public final class ElectionObservation implements WatchClient {
 
     /// Ends the observation without notifying the observer.
     void close() {
-        isOver = true;
+        isClosed = true;
         onStream(WatchStream::close);
     }
 
@@ -85,11 +85,11 @@ public final class ElectionObservation implements WatchClient {
                 call.run(
                                 elections
                                         .first(queue)
-                                        .map(answer -> {
-                                            if (!isOver) {
-                                                onRead(answer);
+                                        .map(response -> {
+                                            if (!isClosed) {
+                                                onRead(response);
                                             }
-                                            return answer;
+                                            return response;
                                         }))
                         .whenComplete((_, failure) -> {
                             if (failure != null) {
@@ -98,15 +98,15 @@ public final class ElectionObservation implements WatchClient {
                         });
     }
 
-    private void onRead(StoreResult answer) {
-        var leader = ClientElections.leader(answer);
+    private void onRead(StoreResult response) {
+        var leader = ClientElections.leader(response);
         hasLeader = leader != null;
         if (leader != null) {
             observer.onLeader(leader);
         }
-        var keys = leader == null ? KeyRange.prefix(queue) : KeyRange.of(leader.pair().key());
+        var keys = leader == null ? KeyRange.prefix(queue) : KeyRange.of(leader.keyValue().key());
         var filter = leader == null ? Filter.DELETES : Filter.NOTHING;
-        var from = answer.result().revision() + 1;
+        var from = response.result().revision() + 1;
         var options = new WatchOptions(keys, from, filter, false, false, false);
         var id = ++watches;
         watch = id;
@@ -137,7 +137,7 @@ public final class ElectionObservation implements WatchClient {
     }
 
     private void end(Throwable reason) {
-        if (!isOver) {
+        if (!isClosed) {
             close();
             observer.onEnd(reason);
         }
@@ -159,13 +159,13 @@ public final class ElectionObservation implements WatchClient {
     }
 
     @Override
-    public void onRefused(String reason, long revision) {
-        end(RequestFailure.refused(FailureCategory.OVERLOADED, reason));
+    public void onRejected(String reason, long revision) {
+        end(RequestFailure.rejected(FailureCategory.OVERLOADED, reason));
     }
 
     @Override
     public void onStopped() {
-        end(RequestFailure.refused(FailureCategory.STOPPED, "this member is shutting down"));
+        end(RequestFailure.rejected(FailureCategory.STOPPED, "this member is shutting down"));
     }
 
     @Override

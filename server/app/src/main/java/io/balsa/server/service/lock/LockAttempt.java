@@ -97,7 +97,7 @@ public final class LockAttempt {
     void begin(Bytes queue, Bytes value, long wantedLease) {
         if (queue.size() > NAME_BYTES_MAX + 1) {
             fail(
-                    RequestFailure.refused(
+                    RequestFailure.rejected(
                             FailureCategory.INVALID,
                             "a lock or election name may have at most %d bytes"
                                     .formatted(NAME_BYTES_MAX)));
@@ -133,9 +133,9 @@ public final class LockAttempt {
                         List.of(RangeQuery.of(KeyRange.of(key))));
         var request = locks.requests().writeIdempotent(txn);
         then(
-                call.run(request.doing(_ -> request.action().execute(detached))),
-                answer -> {
-                    var result = (TxnResult) answer.result();
+                call.run(request.withAction(_ -> request.action().execute(detached))),
+                response -> {
+                    var result = (TxnResult) response.result();
                     if (result.succeeded()) {
                         onWritten(present, result.revision());
                     } else {
@@ -155,11 +155,11 @@ public final class LockAttempt {
                 return;
             }
         }
-        look(Consistency.LOCAL); // This member has applied the write.
+        findPredecessor(Consistency.LOCAL); // This member has applied the write.
     }
 
     /// Finds the client's key and its predecessor.
-    private void look(Consistency consistency) {
+    private void findPredecessor(Consistency consistency) {
         var queue = Bytes.owning(Arrays.copyOf(key.array(), queueBytes));
         var untilOwn = new RevisionFilter(Span.ANY, new Span(0, createRevision));
         var query =
@@ -169,42 +169,43 @@ public final class LockAttempt {
                         .limited(2)
                         .projected(Projection.KEYS);
         then(
-                locks.readInTurn(call, query, consistency),
-                answer -> {
-                    var last = ((RangeResult) answer.result()).keyValues();
+                locks.readWithRetry(call, query, consistency),
+                response -> {
+                    var last = ((RangeResult) response.result()).keyValues();
                     if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
                         fail(LockFailure.lostKey());
                     } else if (last.size() == 1) {
-                        succeed(answer);
+                        succeed(response);
                     } else {
-                        await(last.getLast().key(), answer.result().revision());
+                        await(last.getLast().key(), response.result().revision());
                     }
                 });
     }
 
-    private void succeed(StoreResult answer) {
-        var revision = answer.result().revision();
+    private void succeed(StoreResult response) {
+        var revision = response.result().revision();
         locks.removeWaiting(this);
-        holder.complete(new LockHolder(answer.term(), revision, key, createRevision, lease));
+        holder.complete(new LockHolder(response.term(), revision, key, createRevision, lease));
     }
 
     private void await(Bytes before, long revision) {
         var next = new DeletionWatch(this);
-        boolean hasRoom;
+        boolean hasCapacity;
         synchronized (this) {
             if (hasLeft) {
                 return;
             }
             isDeletedOnLeave = true;
-            hasRoom = watch != null || call.memory().stayOpen(WAITING_BYTES + (long) key.size());
+            hasCapacity =
+                    watch != null || call.memory().stayOpen(WAITING_BYTES + (long) key.size());
             watch = next;
             locks.addWaiting(this);
         }
-        if (hasRoom) {
+        if (hasCapacity) {
             next.start(locks.watches(), call.owner(), List.of(before, key), revision + 1);
         } else {
             fail(
-                    RequestFailure.refused(
+                    RequestFailure.rejected(
                             FailureCategory.OVERLOADED,
                             "too many waiting clients or open streams on this member: try"
                                     + " another member"));
@@ -213,11 +214,11 @@ public final class LockAttempt {
 
     /// This key or its predecessor was deleted.
     void onDeletion() {
-        look(Consistency.LINEARIZABLE);
+        findPredecessor(Consistency.LINEARIZABLE);
     }
 
     void onNoLeader() {
-        fail(RequestFailure.refused(FailureCategory.NO_LEADER, "this member has lost its leader"));
+        fail(RequestFailure.rejected(FailureCategory.NO_LEADER, "this member has lost its leader"));
     }
 
     /// The member is shutting down. The client keeps its place in the queue, and can retry on
@@ -226,7 +227,7 @@ public final class LockAttempt {
         synchronized (this) {
             isDeletedOnLeave = false;
         }
-        fail(RequestFailure.refused(FailureCategory.STOPPED, "this member is shutting down"));
+        fail(RequestFailure.rejected(FailureCategory.STOPPED, "this member is shutting down"));
     }
 
     void fail(Throwable reason) {
@@ -265,14 +266,14 @@ public final class LockAttempt {
     }
 
     /// Continues with the result, or fails the attempt.
-    private void then(CompletableFuture<StoreResult> question, Consumer<StoreResult> next) {
+    private void then(CompletableFuture<StoreResult> pending, Consumer<StoreResult> next) {
         var _ =
-                question.whenComplete((answer, failure) -> {
+                pending.whenComplete((response, failure) -> {
                     if (failure != null) {
                         fail(FailureCauses.of(failure));
 
                     } else {
-                        next.accept(answer);
+                        next.accept(response);
                     }
                 });
     }

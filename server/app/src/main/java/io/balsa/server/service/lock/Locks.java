@@ -44,14 +44,14 @@ public final class Locks {
     /// How long clients keep waiting without a leader before they fail and can try another member.
     private static final long NO_LEADER_NANOS_MAX = SECONDS.toNanos(10);
 
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
     /// The delay between attempts to delete the key or lease of a client that has left.
-    private static final long REPEAT_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 1_000;
 
     /// The memory for these retries while there is no quorum. Beyond it, keys stay until their
     /// leases expire.
-    private static final int REPEATED_BYTES_MAX = 16 << 20;
+    private static final int RETRY_BYTES_MAX = 16 << 20;
 
     /// The approximate memory of an attempt, without its key.
     private static final int ATTEMPT_BYTES = 500;
@@ -61,7 +61,7 @@ public final class Locks {
     private final WatchHub watches;
     private final Leases leases;
     private final ScheduledExecutorService tasks;
-    private final Semaphore repeatedBytes = new Semaphore(REPEATED_BYTES_MAX);
+    private final Semaphore retryBytes = new Semaphore(RETRY_BYTES_MAX);
     private final Set<LockAttempt> waiting = ConcurrentHashMap.newKeySet();
 
     private Locks(
@@ -85,7 +85,9 @@ public final class Locks {
             Leases leases,
             ScheduledExecutorService tasks) {
         var locks = new Locks(requests, watches, leases, tasks);
-        var _ = tasks.scheduleWithFixedDelay(locks::look, LOOK_MILLIS, LOOK_MILLIS, MILLISECONDS);
+        var _ =
+                tasks.scheduleWithFixedDelay(
+                        locks::checkLeader, POLL_MILLIS, POLL_MILLIS, MILLISECONDS);
         return locks;
     }
 
@@ -130,53 +132,53 @@ public final class Locks {
         var isUnchanged = List.of(Compare.unchangedSince(key, modRevision));
         var delete = new DeleteRange(KeyRange.of(key), false);
         var txn = new Txn(isUnchanged, List.of(delete), List.of());
-        repeat(() -> call.run(requests.writeIdempotent(txn)), key.size());
+        retry(() -> call.run(requests.writeIdempotent(txn)), key.size());
     }
 
     /// Revokes the lease of a client that has left, which deletes its key.
     void revoke(Call call, long lease) {
-        repeat(() -> call.run(leases.revoke(lease)), 0);
+        retry(() -> call.run(leases.revoke(lease)), 0);
     }
 
     /// Retries until it succeeds or fails permanently.
-    private void repeat(Supplier<CompletableFuture<StoreResult>> attempt, int keyBytes) {
+    private void retry(Supplier<CompletableFuture<StoreResult>> attempt, int keyBytes) {
         var bytes = ATTEMPT_BYTES + keyBytes;
         var _ =
                 attempt.get()
                         .whenComplete((_, failure) -> {
                             if (failure != null
-                                    && isPassing(failure)
-                                    && repeatedBytes.tryAcquire(bytes)) {
+                                    && isTransient(failure)
+                                    && retryBytes.tryAcquire(bytes)) {
                                 Runnable next =
                                         () -> {
-                                            repeatedBytes.release(bytes);
-                                            repeat(attempt, keyBytes);
+                                            retryBytes.release(bytes);
+                                            retry(attempt, keyBytes);
                                         };
-                                var _ = tasks.schedule(next, REPEAT_MILLIS, MILLISECONDS);
+                                var _ = tasks.schedule(next, RETRY_MILLIS, MILLISECONDS);
                             }
                         });
     }
 
     /// Reads a queue. If the member is overloaded, the client keeps its place and the read is
     /// retried.
-    CompletableFuture<StoreResult> readInTurn(
+    CompletableFuture<StoreResult> readWithRetry(
             Call call, RangeQuery query, Consistency consistency) {
         return call.run(requests.read(query, consistency))
                 .exceptionallyCompose(failure ->
                         FailureCauses.of(failure) instanceof RequestFailure known
                                         && known.category() == FailureCategory.OVERLOADED
-                                ? later(() -> readInTurn(call, query, consistency))
+                                ? later(() -> readWithRetry(call, query, consistency))
                                 : CompletableFuture.failedFuture(failure));
     }
 
     private <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> attempt) {
-        var delayed = CompletableFuture.delayedExecutor(LOOK_MILLIS, MILLISECONDS, tasks);
+        var delayed = CompletableFuture.delayedExecutor(POLL_MILLIS, MILLISECONDS, tasks);
         return CompletableFuture.runAsync(() -> {}, delayed).thenCompose(_ -> attempt.get());
     }
 
     /// Whether the failure is transient. It is not if this member was removed from the cluster.
-    private boolean isPassing(Throwable failure) {
-        return NotAMember.obstacle(store.state()) == null
+    private boolean isTransient(Throwable failure) {
+        return NotAMember.rejectionReason(store.state()) == null
                 && FailureCauses.of(failure) instanceof RequestFailure known
                 && switch (known.category()) {
                     case NO_LEADER, LEADER_CHANGED, LEADER_LOST, OVERLOADED, DISK_FULL, TIMED_OUT ->
@@ -185,19 +187,19 @@ public final class Locks {
                 };
     }
 
-    private void look() {
+    private void checkLeader() {
         // No leader is known during an election, which alone is no reason to fail.
         if (store.state().leaderContactAgeNanos() > NO_LEADER_NANOS_MAX) {
             waiting.forEach(LockAttempt::onNoLeader);
         }
     }
 
-    void addWaiting(LockAttempt acquisition) {
-        waiting.add(acquisition);
+    void addWaiting(LockAttempt attempt) {
+        waiting.add(attempt);
     }
 
-    void removeWaiting(LockAttempt acquisition) {
-        waiting.remove(acquisition);
+    void removeWaiting(LockAttempt attempt) {
+        waiting.remove(attempt);
     }
 
     StoreRequests requests() {

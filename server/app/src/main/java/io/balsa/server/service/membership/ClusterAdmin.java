@@ -68,64 +68,66 @@ public final class ClusterAdmin {
     /// the only voter, has become the leader.
     ///
     /// @param first the initial voters with their addresses, including this member
-    public CompletableFuture<MembershipEntry> found(SortedMap<MemberId, String> first) {
+    public CompletableFuture<MembershipEntry> bootstrap(SortedMap<MemberId, String> first) {
         try {
             MemberAddressCheck.check(first);
         } catch (RequestFailure wrong) {
             return failedFuture(wrong);
         }
-        var begun = node.membership().bootstrap(Membership.ofVoters(first));
+        var started = node.membership().bootstrap(Membership.ofVoters(first));
         var settled =
                 first.size() == 1
-                        ? begun.thenCompose(_ ->
-                                node.await().leader(Duration.ofNanos(deadlines.patienceNanos())))
-                        : begun;
+                        ? started.thenCompose(_ ->
+                                node.await().leader(Duration.ofNanos(deadlines.timeoutNanos())))
+                        : started;
         return explained(settled.thenApply(RaftState::effective));
     }
 
     /// Changes the cluster. Completes with the new membership.
     ///
     /// @param isCancelled stops the retries
-    public CompletableFuture<MembershipEntry> ask(Conditional asked, BooleanSupplier isCancelled) {
+    public CompletableFuture<MembershipEntry> submit(
+            Conditional requested, BooleanSupplier isCancelled) {
         var changed =
                 new RetryingRequest<MembershipEntry, MembershipEntry>(
                                 deadlines,
                                 () ->
                                         isCancelled.getAsBoolean()
                                                 ? failedFuture(RequestFailure.cancelled())
-                                                : attempt(asked),
-                                (entry, answer) -> answer.complete(entry),
-                                asked.expected() == null
+                                                : attempt(requested),
+                                (entry, response) -> response.complete(entry),
+                                requested.expected() == null
                                         ? RetryingRequest.Kind.MEMBERSHIP_CHANGE
                                         : RetryingRequest.Kind.CONDITIONAL_CHANGE,
                                 UnaryOperator.identity())
                         .start();
-        if (asked.request() instanceof AddLearner learner && learner.patienceNanos() > 0) {
+        if (requested.request() instanceof AddLearner learner && learner.timeoutNanos() > 0) {
             return changed.thenCompose(entry -> caughtUp(learner, entry));
         }
         return changed;
     }
 
-    private CompletableFuture<MembershipEntry> attempt(Conditional asked) {
+    private CompletableFuture<MembershipEntry> attempt(Conditional requested) {
         var state = node.state();
-        var obstacle = state.leader() == null ? NotAMember.obstacle(state) : null;
-        if (obstacle != null) {
-            return failedFuture(RequestFailure.refused(FailureCategory.NO_LEADER, obstacle));
+        var rejection = state.leader() == null ? NotAMember.rejectionReason(state) : null;
+        if (rejection != null) {
+            return failedFuture(RequestFailure.rejected(FailureCategory.NO_LEADER, rejection));
         }
-        if (asked.request() instanceof Transfer(var to)) {
+        if (requested.request() instanceof Transfer(var to)) {
             return transfer(to);
         }
         if (state.role() instanceof Role.Leader) {
-            return change(asked, state.effective());
+            return change(requested, state.effective());
         }
         // This member's state may be stale, so it catches up first.
         return node.read(Consistency.LINEARIZABLE, node::state)
-                .thenCompose(now -> change(asked, now.effective()));
+                .thenCompose(now -> change(requested, now.effective()));
     }
 
     /// Proposes the change from `present` to the requested membership.
-    private CompletableFuture<MembershipEntry> change(Conditional asked, MembershipEntry present) {
-        var expected = asked.expected();
+    private CompletableFuture<MembershipEntry> change(
+            Conditional requested, MembershipEntry present) {
+        var expected = requested.expected();
         if (expected != null && expected.index() > present.index()) {
             var reason = new ChangeRejection.InProgress(expected);
             return failedFuture(
@@ -133,7 +135,7 @@ public final class ClusterAdmin {
                             reason, "this member has not received entry " + expected + " yet"));
         }
         try {
-            var change = MembershipChanges.of(asked.request(), present.membership());
+            var change = MembershipChanges.of(requested.request(), present.membership());
             return node.membership().change(change, expected == null ? present.id() : expected);
         } catch (RequestFailure wrong) {
             return failedFuture(wrong);
@@ -141,18 +143,18 @@ public final class ClusterAdmin {
     }
 
     private CompletableFuture<MembershipEntry> transfer(@Nullable MemberId to) {
-        var isOver =
+        var transferred =
                 to == null
                         ? node.membership().transferLeadership()
                         : node.membership().transferLeadership(to);
-        return isOver.thenApply(_ -> node.state().effective());
+        return transferred.thenApply(_ -> node.state().effective());
     }
 
     private CompletableFuture<MembershipEntry> caughtUp(AddLearner learner, MembershipEntry entry) {
-        var within = Duration.ofNanos(learner.patienceNanos());
+        var timeout = Duration.ofNanos(learner.timeoutNanos());
         return explained(
                 node.membership()
-                        .awaitCaughtUp(learner.member(), 0, within, _ -> {})
+                        .awaitCaughtUp(learner.member(), 0, timeout, _ -> {})
                         .thenApply(_ -> entry));
     }
 
@@ -161,8 +163,8 @@ public final class ClusterAdmin {
         return explained(node.trigger().snapshot());
     }
 
-    private static <T> CompletableFuture<T> explained(CompletionStage<T> answer) {
-        return answer.toCompletableFuture()
+    private static <T> CompletableFuture<T> explained(CompletionStage<T> response) {
+        return response.toCompletableFuture()
                 .exceptionallyCompose(failure -> {
                     var cause = FailureCauses.of(failure);
                     return failedFuture(

@@ -19,12 +19,12 @@ public sealed interface ClusterChange {
     ///
     /// @param address its peer address, as `host:port`
     /// @param autoPromote whether to promote it to voter once it has caught up
-    /// @param patienceNanos how long to wait for it to catch up before responding; 0 responds as
+    /// @param timeoutNanos how long to wait for it to catch up before responding; 0 responds as
     ///   soon as it is a member
-    record AddLearner(MemberId member, String address, boolean autoPromote, long patienceNanos)
+    record AddLearner(MemberId member, String address, boolean autoPromote, long timeoutNanos)
             implements ClusterChange {
         /// The default time to wait for the learner to catch up.
-        public static final long PATIENCE_NANOS = SECONDS.toNanos(60);
+        public static final long DEFAULT_TIMEOUT_NANOS = SECONDS.toNanos(60);
     }
 
     /// Adds a learner with a new, never used id.
@@ -83,7 +83,7 @@ public sealed interface ClusterChange {
     record Conditional(ClusterChange request, @Nullable EntryId expected) {}
 
     /// The request without a condition.
-    default Conditional always() {
+    default Conditional unconditional() {
         return new Conditional(this, null);
     }
 }

@@ -51,7 +51,7 @@ final class MemberAddressCheck {
         } catch (IllegalArgumentException broken) {
             problem = String.valueOf(broken.getMessage());
         }
-        throw RequestFailure.refused(
+        throw RequestFailure.rejected(
                 FailureCategory.INVALID,
                 "invalid address for member %s: %s".formatted(member, problem));
     }

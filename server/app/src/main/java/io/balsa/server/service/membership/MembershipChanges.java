@@ -63,8 +63,8 @@ final class MembershipChanges {
             if (learner.address().equals(known)) {
                 return new MembershipChange.Batch(List.of());
             }
-            throw RequestFailure.refused(
-                    FailureCategory.REFUSED,
+            throw RequestFailure.rejected(
+                    FailureCategory.CHANGE_REJECTED,
                     ("member %s is already a voter at %s; if its address is now %s," + " move it")
                             .formatted(member, known, learner.address()));
         }
@@ -93,7 +93,7 @@ final class MembershipChanges {
             var given = entry.getValue();
             var address = given.isEmpty() ? membership.addresses().getOrDefault(member, "") : given;
             if (address.isEmpty()) {
-                throw RequestFailure.refused(
+                throw RequestFailure.rejected(
                         FailureCategory.UNKNOWN_MEMBER,
                         ("the cluster has no member %s yet: add it as a learner, with its"
                                         + " address")
@@ -118,7 +118,7 @@ final class MembershipChanges {
             } else if (membership.learners().contains(member)) {
                 learners.add(member);
             } else if (!membership.retired().contains(member)) {
-                throw RequestFailure.refused(
+                throw RequestFailure.rejected(
                         FailureCategory.UNKNOWN_MEMBER, "the cluster has no member " + member);
             }
         }

@@ -43,21 +43,21 @@ public record AccessControl(
     }
 
     /// Why the client may not make a request, according to this member's state; null if it may.
-    @Nullable RequestFailure refusal(
+    @Nullable RequestFailure rejection(
             Endpoint endpoint, Identity client, PermissionCheck ofRequest) {
         var users = store.auth();
         return switch (endpoint.access()) {
             case PUBLIC, LOGIN -> null;
-            case USER -> refusal(users, client, PermissionCheck.USER, ofRequest);
-            case ROOT -> refusal(users, client, PermissionCheck.ROOT, ofRequest);
+            case USER -> rejection(users, client, PermissionCheck.USER, ofRequest);
+            case ROOT -> rejection(users, client, PermissionCheck.ROOT, ofRequest);
             case ADMIN, BOOTSTRAP ->
                     users.isEnabled()
-                            ? refusal(users, client, PermissionCheck.ROOT, ofRequest)
-                            : adminPolicy.refusal(client);
+                            ? rejection(users, client, PermissionCheck.ROOT, ofRequest)
+                            : adminPolicy.rejection(client);
         };
     }
 
-    private static @Nullable RequestFailure refusal(
+    private static @Nullable RequestFailure rejection(
             AuthState users,
             Identity client,
             PermissionCheck ofEndpoint,

@@ -26,9 +26,9 @@ final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger("audit");
 
     /// Each owner may log a burst of 1,000 rejections, and 50 per second after that.
-    private static final long REFUSAL_NANOS = MILLISECONDS.toNanos(20);
+    private static final long REJECTION_NANOS = MILLISECONDS.toNanos(20);
 
-    private static final int REFUSALS_AT_ONCE = 1_000;
+    private static final int REJECTION_BURST = 1_000;
 
     /// A longer description is split across lines, which bounds the memory of queued lines.
     private static final int LINE_CHARACTERS_MAX = 4_000;
@@ -38,7 +38,7 @@ final class AuditLog {
 
     private static final long CHARACTER_NANOS = 1_000;
 
-    private final Pacer refusals = new Pacer(REFUSALS_AT_ONCE * REFUSAL_NANOS);
+    private final Pacer rejections = new Pacer(REJECTION_BURST * REJECTION_NANOS);
     private final Pacer volume = new Pacer(SECONDS.toNanos(1));
     private final AtomicLong omitted = new AtomicLong();
 
@@ -74,7 +74,7 @@ final class AuditLog {
                     call,
                     describe(call, event),
                     "may have been applied: " + known.getMessage());
-        } else if (refusals.tryCharge(payer(call, failure), REFUSAL_NANOS, System.nanoTime())) {
+        } else if (rejections.tryCharge(payer(call, failure), REJECTION_NANOS, System.nanoTime())) {
             var count = omitted.getAndSet(0);
             if (count > 0) {
                 LOG.info(
@@ -109,7 +109,7 @@ final class AuditLog {
 
     private static String outcome(Throwable failure) {
         if (failure instanceof RequestFailure known) {
-            if (known.outcome() != RequestFailure.Outcome.REFUSED) {
+            if (known.outcome() != RequestFailure.Outcome.REJECTED) {
                 return "failed: " + known.getMessage();
             }
             if (known.category() == FailureCategory.INVALID

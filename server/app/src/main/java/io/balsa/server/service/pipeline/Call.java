@@ -140,8 +140,8 @@ public final class Call implements CallerContext {
     }
 
     @Override
-    public <T> CompletableFuture<T> rehearse(long keys, Callable<T> task) {
-        return pipeline.admission().rehearse(requester, keys, task);
+    public <T> CompletableFuture<T> dryRun(long keys, Callable<T> task) {
+        return pipeline.admission().dryRun(requester, keys, task);
     }
 
     <T> CompletableFuture<T> encodeSmall(Callable<T> encoding) {

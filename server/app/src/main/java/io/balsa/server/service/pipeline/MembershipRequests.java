@@ -18,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 /// @param hasListened completes once the peers of any cluster that this member belongs to have had
 ///   time to contact it after startup
 public record MembershipRequests(
-        ClusterAdmin group, boolean isJoining, CompletableFuture<?> hasListened) {
+        ClusterAdmin admin, boolean isJoining, CompletableFuture<?> hasListened) {
 
     /// The result is the new membership.
     public Request<MembershipEntry> request(ClusterChange.Conditional change) {
-        return Request.of(call -> group.ask(change, call::isCancelled))
+        return Request.of(call -> admin.submit(change, call::isCancelled))
                 .loggedAs(AuditEvent.change("change the cluster:", change.request()));
     }
 
@@ -33,7 +33,7 @@ public record MembershipRequests(
     /// with its id and certificate. So it first waits to see whether peers contact it.
     ///
     /// @param voters with their peer addresses, including this member
-    public Request<MembershipEntry> found(SortedMap<MemberId, String> voters) {
+    public Request<MembershipEntry> bootstrap(SortedMap<MemberId, String> voters) {
         return Request.of(
                         call -> {
                             if (isJoining) {
@@ -41,27 +41,28 @@ public record MembershipRequests(
                                         "this member is configured to join an existing cluster"
                                                 + " (cluster.join): add it there instead");
                             }
-                            return group.state().lastEntry().index() == 0
-                                    ? hasListened.thenCompose(_ -> foundUnlessKnown(call, voters))
-                                    : group.found(voters);
+                            return admin.state().lastEntry().index() == 0
+                                    ? hasListened.thenCompose(
+                                            _ -> bootstrapUnlessContacted(call, voters))
+                                    : admin.bootstrap(voters);
                         })
                 .loggedAs(AuditEvent.change("bootstrap a cluster of", voters));
     }
 
-    private CompletableFuture<MembershipEntry> foundUnlessKnown(
+    private CompletableFuture<MembershipEntry> bootstrapUnlessContacted(
             Call call, SortedMap<MemberId, String> voters) {
         if (call.isCancelled()) {
             return failedFuture(RequestFailure.cancelled());
         }
-        return group.wasContacted()
+        return admin.wasContacted()
                 ? failedFuture(
                         exists(
                                 "members of an existing cluster have contacted this member: it"
                                         + " cannot bootstrap another"))
-                : group.found(voters);
+                : admin.bootstrap(voters);
     }
 
     private static RequestFailure exists(String message) {
-        return RequestFailure.refused(FailureCategory.ALREADY_BOOTSTRAPPED, message);
+        return RequestFailure.rejected(FailureCategory.ALREADY_BOOTSTRAPPED, message);
     }
 }

@@ -134,18 +134,18 @@ public final class Pipeline {
         if (!access.canDecide(endpoint)) {
             return authorizeOnLatest(call, request, null);
         }
-        var refusal = access.refusal(endpoint, call.identity(), request.requirement());
-        if (refusal == null && endpoint.freshness() == Endpoint.Freshness.LOCAL) {
+        var rejection = access.rejection(endpoint, call.identity(), request.requirement());
+        if (rejection == null && endpoint.freshness() == Endpoint.Freshness.LOCAL) {
             return completedFuture(null);
         }
-        return refusal != null && store.state().leader() == null
-                ? failedFuture(refusal)
-                : authorizeOnLatest(call, request, refusal);
+        return rejection != null && store.state().leader() == null
+                ? failedFuture(rejection)
+                : authorizeOnLatest(call, request, rejection);
     }
 
-    /// @param localRefusal returned if the member cannot catch up
+    /// @param localRejection returned if the member cannot catch up
     private CompletableFuture<?> authorizeOnLatest(
-            Call call, Request<?> request, @Nullable RequestFailure localRefusal) {
+            Call call, Request<?> request, @Nullable RequestFailure localRejection) {
         return call.requester()
                 .cancellation()
                 .interrupts(store.catchUp().copy())
@@ -154,16 +154,16 @@ public final class Pipeline {
                             if (failure != null) {
                                 throw new CompletionException(
                                         requireNonNullElse(
-                                                localRefusal, FailureCauses.of(failure)));
+                                                localRejection, FailureCauses.of(failure)));
                             }
                             call.reauthenticate();
-                            var refusal =
-                                    access.refusal(
+                            var rejection =
+                                    access.rejection(
                                             call.endpoint(),
                                             call.identity(),
                                             request.requirement());
-                            if (refusal != null) {
-                                throw new CompletionException(refusal);
+                            if (rejection != null) {
+                                throw new CompletionException(rejection);
                             }
                             return request;
                         },

@@ -60,7 +60,7 @@ public record Request<T>(
         return new Request<>(other, work, units, event, action);
     }
 
-    public Request<T> costing(WorkClass kind, int count) {
+    public Request<T> withCost(WorkClass kind, int count) {
         return new Request<>(requirement, kind, count, event, action);
     }
 
@@ -69,14 +69,15 @@ public record Request<T>(
     }
 
     /// The same request with another action.
-    public <R> Request<R> doing(Action<R> other) {
+    public <R> Request<R> withAction(Action<R> other) {
         return new Request<>(requirement, work, units, event, other);
     }
 
     /// Encodes the result. A large [StoreResult] is encoded on a worker; any other result must be
     /// cheap to encode.
     public <R> Request<R> map(Encoder<? super T, R> encoder) {
-        return map(encoder, result -> !(result instanceof StoreResult answer) || answer.isSmall());
+        return map(
+                encoder, result -> !(result instanceof StoreResult response) || response.isSmall());
     }
 
     /// Encodes the result on a worker.
@@ -88,7 +89,7 @@ public record Request<T>(
     /// budget.
     public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
         var isChange = event != null && event.isChange();
-        return doing(call ->
+        return withAction(call ->
                 action.execute(call)
                         .thenCompose(result -> {
                             Callable<R> encoding = () -> encoder.encode(result);

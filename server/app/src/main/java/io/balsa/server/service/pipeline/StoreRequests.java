@@ -46,8 +46,8 @@ public record StoreRequests(
         }
         var request = request(query, Access.READ, call -> store.read(call, query, consistency));
         return keys(query) <= FEW_KEYS
-                ? request.costing(WorkClass.READ, 1)
-                : request.costing(
+                ? request.withCost(WorkClass.READ, 1)
+                : request.withCost(
                         WorkClass.RANGE, WorkClass.rangeUnits(0, CommandRules.parts(query)));
     }
 
@@ -61,7 +61,7 @@ public record StoreRequests(
                                 query,
                                 Access.READ,
                                 call -> store.history(call, key, changesMax, consistency))
-                        .costing(WorkClass.RANGE, 1);
+                        .withCost(WorkClass.RANGE, 1);
     }
 
     /// An operation that may write.
@@ -91,8 +91,8 @@ public record StoreRequests(
         var keys = keys(operation);
         var bytes = CommandFormat.size(operation, serial);
         return keys <= FEW_KEYS
-                ? request.costing(WorkClass.WRITE, WorkClass.units(bytes) + keys / 2)
-                : request.costing(
+                ? request.withCost(WorkClass.WRITE, WorkClass.units(bytes) + keys / 2)
+                : request.withCost(
                         WorkClass.RANGE,
                         WorkClass.rangeUnits(bytes, CommandRules.parts(operation)));
     }
@@ -157,15 +157,15 @@ public record StoreRequests(
     /// @param untilFree complete only once this member has freed the memory of earlier revisions
     public Request<StoreResult> compact(long revision, boolean untilFree) {
         var compaction =
-                command(new Command.Compact(revision)).costing(WorkClass.ADMINISTRATION, 1);
-        return compaction.doing(call ->
+                command(new Command.Compact(revision)).withCost(WorkClass.ADMINISTRATION, 1);
+        return compaction.withAction(call ->
                 compaction
                         .action()
                         .execute(call)
-                        .thenCompose(answer ->
+                        .thenCompose(response ->
                                 untilFree
-                                        ? store.freeCompacted().thenApply(_ -> answer)
-                                        : completedFuture(answer))
+                                        ? store.freeCompacted().thenApply(_ -> response)
+                                        : completedFuture(response))
                         .whenComplete(
                                 (_, failure) -> listener.onEnd(Access.WRITE, failure == null)));
     }

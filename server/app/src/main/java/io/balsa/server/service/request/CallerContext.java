@@ -32,5 +32,5 @@ public interface CallerContext {
     /// apply thread, and the caller is charged for that too.
     ///
     /// @param keys the maximum number of keys that the transaction may visit
-    <T> CompletableFuture<T> rehearse(long keys, Callable<T> task);
+    <T> CompletableFuture<T> dryRun(long keys, Callable<T> task);
 }

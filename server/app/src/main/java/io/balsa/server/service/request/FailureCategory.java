@@ -27,7 +27,7 @@ public enum FailureCategory {
     /// The cluster already exists.
     ALREADY_BOOTSTRAPPED,
     /// The current membership does not allow the change.
-    REFUSED,
+    CHANGE_REJECTED,
     /// No leader is known, or none was found in time.
     NO_LEADER,
     /// Only the leader can do this, and this member is not the leader.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The errors of a member that is not part of a cluster. Retrying does not help, so they tell the
 /// client what to do.
 public final class NotAMember {
-    private static final String NO_GROUP =
+    private static final String NO_CLUSTER =
             "this member is not part of a cluster yet: bootstrap one (init),"
                     + " or add it to an existing cluster as a learner";
 
@@ -23,22 +23,22 @@ public final class NotAMember {
     ///
     /// A member that knows a leader or any membership is in the process of joining. A removed
     /// leader keeps serving until it has transferred leadership.
-    public static @Nullable String obstacle(RaftState state) {
+    public static @Nullable String rejectionReason(RaftState state) {
         return switch (state.membershipStatus()) {
             case NOT_A_MEMBER ->
-                    state.leader() == null && state.membership().isEmpty() ? NO_GROUP : null;
-            case REMOVED -> isOut(state) ? REMOVED : null;
+                    state.leader() == null && state.membership().isEmpty() ? NO_CLUSTER : null;
+            case REMOVED -> isRemoved(state) ? REMOVED : null;
             case VOTER, LEARNER -> null;
         };
     }
 
     /// Whether this member has never been in contact with a cluster.
     public static boolean isBlank(RaftState state) {
-        return NO_GROUP.equals(obstacle(state)) && state.term() == 0;
+        return NO_CLUSTER.equals(rejectionReason(state)) && state.term() == 0;
     }
 
     /// Whether this member was removed and is not the leader anymore.
-    public static boolean isOut(RaftState state) {
+    public static boolean isRemoved(RaftState state) {
         return state.membershipStatus() == MembershipStatus.REMOVED
                 && !(state.role() instanceof Role.Leader);
     }
@@ -52,7 +52,7 @@ public final class NotAMember {
             return failure;
         }
         return switch (membershipStatus) {
-            case NOT_A_MEMBER -> failure.withMessage(NO_GROUP);
+            case NOT_A_MEMBER -> failure.withMessage(NO_CLUSTER);
             case REMOVED -> failure.withMessage(REMOVED);
             case VOTER, LEARNER -> failure;
         };

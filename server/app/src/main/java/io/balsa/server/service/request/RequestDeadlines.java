@@ -13,39 +13,39 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Almost all requests complete long before their deadline, so adding and removing one is cheap,
 /// and a sweep checks those in flight several times per second. An idle member does not sweep.
 public final class RequestDeadlines {
-    private static final long LOOK_NANOS = 100_000_000;
+    private static final long SWEEP_NANOS = 100_000_000;
 
-    private final Set<Waiting> underWay = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean isLooking = new AtomicBoolean();
+    private final Set<Waiting> inFlight = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
     private final ScheduledExecutorService clock;
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     /// Creates the deadlines for one member's requests.
     ///
     /// @param clock runs short tasks
-    /// @param patienceNanos the timeout of each request
-    public RequestDeadlines(ScheduledExecutorService clock, long patienceNanos) {
+    /// @param timeoutNanos the timeout of each request
+    public RequestDeadlines(ScheduledExecutorService clock, long timeoutNanos) {
         this.clock = clock;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
     }
 
     /// The timeout of a request.
-    public long patienceNanos() {
-        return patienceNanos;
+    public long timeoutNanos() {
+        return timeoutNanos;
     }
 
     /// Whether a request that arrived at `since` has timed out.
-    boolean isOver(long since) {
-        return System.nanoTime() - since > patienceNanos;
+    boolean hasExpired(long since) {
+        return System.nanoTime() - since > timeoutNanos;
     }
 
     void add(Waiting request) {
-        underWay.add(request);
-        lookLater();
+        inFlight.add(request);
+        scheduleSweep();
     }
 
     void remove(Waiting request) {
-        underWay.remove(request);
+        inFlight.remove(request);
     }
 
     /// Runs a short task after a delay.
@@ -53,25 +53,25 @@ public final class RequestDeadlines {
         var _ = clock.schedule(task, delayNanos, NANOSECONDS);
     }
 
-    private void lookLater() {
-        if (!isLooking.get() && isLooking.compareAndSet(false, true)) {
+    private void scheduleSweep() {
+        if (!isSweepScheduled.get() && isSweepScheduled.compareAndSet(false, true)) {
             try {
-                later(this::look, LOOK_NANOS);
-            } catch (RejectedExecutionException ending) {
+                later(this::sweep, SWEEP_NANOS);
+            } catch (RejectedExecutionException shuttingDown) {
                 // The member is shutting down, which fails all requests.
             }
         }
     }
 
-    private void look() {
-        isLooking.set(false); // Requests added from here on schedule the next sweep.
-        for (var request : underWay) {
-            if (isOver(request.since())) {
+    private void sweep() {
+        isSweepScheduled.set(false); // Requests added from here on schedule the next sweep.
+        for (var request : inFlight) {
+            if (hasExpired(request.since())) {
                 request.expire();
             }
         }
-        if (!underWay.isEmpty()) {
-            lookLater();
+        if (!inFlight.isEmpty()) {
+            scheduleSweep();
         }
     }
 

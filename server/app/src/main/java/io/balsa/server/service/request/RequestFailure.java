@@ -24,9 +24,9 @@ public final class RequestFailure extends Exception {
     /// Whether a failed request took effect.
     public enum Outcome {
         /// It was rejected, and had no effect.
-        REFUSED,
+        REJECTED,
         /// It had no effect and never will.
-        NOT_DONE,
+        NOT_APPLIED,
         /// It may have taken effect, or may still do so. Never the case for a read.
         UNKNOWN
     }
@@ -45,17 +45,17 @@ public final class RequestFailure extends Exception {
 
     /// The failure of an invalid request.
     public static RequestFailure invalid(String message) {
-        return refused(FailureCategory.INVALID, message);
+        return rejected(FailureCategory.INVALID, message);
     }
 
     /// The failure of a request that is rejected for a reason outside the store.
-    public static RequestFailure refused(FailureCategory category, String message) {
-        return new RequestFailure(category, message, Outcome.REFUSED);
+    public static RequestFailure rejected(FailureCategory category, String message) {
+        return new RequestFailure(category, message, Outcome.REJECTED);
     }
 
     /// The failure of a request that was dropped before it could take effect.
     public static RequestFailure dropped(FailureCategory category, String message) {
-        return new RequestFailure(category, message, Outcome.NOT_DONE);
+        return new RequestFailure(category, message, Outcome.NOT_APPLIED);
     }
 
     /// The failure of a request whose client no longer waits for it.
@@ -66,7 +66,7 @@ public final class RequestFailure extends Exception {
     /// The failure of a request that the store rejects.
     public static RequestFailure of(Problem problem) {
         return new RequestFailure(
-                FailureCategory.of(problem), problem.message(), Outcome.REFUSED, problem);
+                FailureCategory.of(problem), problem.message(), Outcome.REJECTED, problem);
     }
 
     /// A failure that names the configuration key of the exceeded limit.
@@ -82,7 +82,7 @@ public final class RequestFailure extends Exception {
                                 sizeViolation.bytes(),
                                 part,
                                 sizeViolation.bytesMax());
-        return new RequestFailure(FailureCategory.TOO_LARGE, message, Outcome.NOT_DONE);
+        return new RequestFailure(FailureCategory.TOO_LARGE, message, Outcome.NOT_APPLIED);
     }
 
     /// The failure of a read or a write.
@@ -103,14 +103,14 @@ public final class RequestFailure extends Exception {
         return new RequestFailure(
                 category,
                 String.valueOf(failure.getMessage()),
-                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED);
     }
 
     /// The failure of a membership change or leadership transfer.
     public static RequestFailure ofChange(RaftException failure) {
         var category =
                 switch (failure) {
-                    case RaftException.ChangeRejected refused -> category(refused.reason());
+                    case RaftException.ChangeRejected rejected -> category(rejected.reason());
                     case RaftException.TooLarge _ -> FailureCategory.INVALID;
                     case RaftException.OutcomeUnknown _ -> FailureCategory.TIMED_OUT;
                     default -> of(failure).category;
@@ -118,12 +118,14 @@ public final class RequestFailure extends Exception {
         return new RequestFailure(
                 category,
                 String.valueOf(failure.getMessage()),
-                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.REFUSED,
-                failure instanceof RaftException.ChangeRejected refused ? refused.reason() : null);
+                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.REJECTED,
+                failure instanceof RaftException.ChangeRejected rejected
+                        ? rejected.reason()
+                        : null);
     }
 
-    private static FailureCategory category(ChangeRejection refusal) {
-        return switch (refusal) {
+    private static FailureCategory category(ChangeRejection rejection) {
+        return switch (rejection) {
             case ChangeRejection.NotLeader(var leader) ->
                     leader == null ? FailureCategory.NO_LEADER : FailureCategory.NOT_LEADER;
             case ChangeRejection.NotReady _ -> FailureCategory.NO_LEADER;
@@ -144,13 +146,13 @@ public final class RequestFailure extends Exception {
                     ChangeRejection.TooFarBehind _,
                     ChangeRejection.NoQuorumToElect _,
                     ChangeRejection.Transferring _ ->
-                    FailureCategory.REFUSED;
+                    FailureCategory.CHANGE_REJECTED;
             case ChangeRejection.TransferTimedOut _ -> FailureCategory.TIMED_OUT;
         };
     }
 
     /// This failure, with an unknown outcome if an earlier attempt may have taken effect.
-    RequestFailure orWorse(boolean mayHaveHappened) {
+    RequestFailure withPriorAttempt(boolean mayHaveHappened) {
         return !mayHaveHappened || mayHaveHappened()
                 ? this
                 : new RequestFailure(
@@ -160,7 +162,7 @@ public final class RequestFailure extends Exception {
     /// Gives `failure` an unknown outcome, because the write was or may have been applied.
     public static Throwable afterWrite(Throwable failure) {
         return FailureCauses.of(failure) instanceof RequestFailure known
-                ? known.orWorse(true)
+                ? known.withPriorAttempt(true)
                 : failure;
     }
 
@@ -189,8 +191,8 @@ public final class RequestFailure extends Exception {
     }
 
     /// Why the cluster change was rejected; null if the request failed for another reason.
-    public @Nullable ChangeRejection refusal() {
-        return reason instanceof ChangeRejection refusal ? refusal : null;
+    public @Nullable ChangeRejection rejection() {
+        return reason instanceof ChangeRejection rejection ? rejection : null;
     }
 
     /// Why the store rejected the request; null if `failure` has another cause.

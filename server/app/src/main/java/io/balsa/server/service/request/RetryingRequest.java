@@ -30,7 +30,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private static final long LAST_RETRY_NANOS = 1_000_000_000;
 
     private final long since = System.nanoTime();
-    private final CompletableFuture<A> answer = new CompletableFuture<>();
+    private final CompletableFuture<A> response = new CompletableFuture<>();
     private final RequestDeadlines deadlines;
     private final Supplier<CompletableFuture<R>> attempt;
     private final BiConsumer<R, CompletableFuture<A>> delivery;
@@ -39,9 +39,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private long delay;
 
     // Guarded by this, so that no attempt starts after the client was told that none is in flight.
-    private boolean isOver;
+    private boolean isFinished;
     private boolean mayHaveHappened;
-    private @Nullable RequestFailure setback;
+    private @Nullable RequestFailure lastFailure;
     private long awaitsRetryUntil = since;
 
     /// Determines when a request may be retried.
@@ -86,15 +86,15 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
             deadlines.add(this);
         }
         var _ = attempt.get().whenComplete(this::onEnd);
-        return answer;
+        return response;
     }
 
-    private void tryAgain() {
+    private void retry() {
         synchronized (this) {
-            if (isOver) {
+            if (isFinished) {
                 return;
             }
-            setback = null;
+            lastFailure = null;
             awaitsRetryUntil = System.nanoTime() + LAST_RETRY_NANOS;
         }
         var _ = attempt.get().whenComplete(this::onEnd);
@@ -107,15 +107,15 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         }
         switch (FailureCauses.of(failure)) {
             case RaftException known when kind.isChange() ->
-                    onFailure(RequestFailure.ofChange(known), isPassing(known));
+                    onFailure(RequestFailure.ofChange(known), isTransient(known));
             case RaftException known -> {
                 var reason = RequestFailure.of(known);
-                onFailure(reason, isWorthAnotherTry(reason));
+                onFailure(reason, isRetryable(reason));
             }
-            case RequestFailure refusal -> onFailure(refusal, false);
+            case RequestFailure rejection -> onFailure(rejection, false);
             case Throwable unexpected -> {
                 deadlines.remove(this);
-                answer.completeExceptionally(unexpected);
+                response.completeExceptionally(unexpected);
             }
         }
     }
@@ -125,9 +125,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private void succeed(@Nullable R result) {
         deadlines.remove(this);
         try {
-            delivery.accept(result, isInDoubt() ? doubtful() : answer);
+            delivery.accept(result, isInDoubt() ? inDoubtResponse() : response);
         } catch (RuntimeException | Error failure) { // For example, no more threads can be started.
-            answer.completeExceptionally(failure);
+            response.completeExceptionally(failure);
         }
     }
 
@@ -138,14 +138,14 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// If the store rejects a retry before it consults the session, the outcome of the earlier
     /// attempt is still unknown. A client that took this for a rejection of the write would resend
     /// it as a new one.
-    private CompletableFuture<A> doubtful() {
+    private CompletableFuture<A> inDoubtResponse() {
         var ofRetry = new CompletableFuture<A>();
         var _ =
                 ofRetry.whenComplete((result, failure) -> {
                     if (failure == null) {
-                        answer.complete(result);
+                        response.complete(result);
                     } else {
-                        answer.completeExceptionally(
+                        response.completeExceptionally(
                                 isBeforeSession(failure)
                                         ? RequestFailure.afterWrite(failure)
                                         : failure);
@@ -162,27 +162,27 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
                 };
     }
 
-    private void onFailure(RequestFailure failure, boolean isWorthAnotherTry) {
-        boolean tryAgain;
-        RequestFailure worst;
+    private void onFailure(RequestFailure failure, boolean isRetryable) {
+        boolean retry;
+        RequestFailure combined;
         synchronized (this) {
             mayHaveHappened |= failure.mayHaveHappened();
-            worst = failure.orWorse(mayHaveHappened);
-            setback = worst;
-            isOver |= !isWorthAnotherTry || deadlines.isOver(since);
-            tryAgain = !isOver;
+            combined = failure.withPriorAttempt(mayHaveHappened);
+            lastFailure = combined;
+            isFinished |= !isRetryable || deadlines.hasExpired(since);
+            retry = !isFinished;
         }
-        if (tryAgain) {
-            deadlines.later(this::tryAgain, delay);
+        if (retry) {
+            deadlines.later(this::retry, delay);
             if (!kind.isChange()) {
                 delay = Math.min(2 * delay, DELAY_NANOS_MAX);
             }
         } else {
-            end(worst);
+            end(combined);
         }
     }
 
-    private boolean isWorthAnotherTry(RequestFailure failure) {
+    private boolean isRetryable(RequestFailure failure) {
         return switch (failure.category()) {
             case NO_LEADER, LEADER_CHANGED -> !failure.mayHaveHappened();
             case LEADER_LOST -> kind != Kind.WRITE;
@@ -191,13 +191,13 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     /// Whether the cause of the rejection is usually transient.
-    private boolean isPassing(RaftException failure) {
+    private boolean isTransient(RaftException failure) {
         return failure instanceof RaftException.NoLeader
-                || (failure instanceof RaftException.ChangeRejected refused
-                        && isPassing(refused.reason()));
+                || (failure instanceof RaftException.ChangeRejected rejected
+                        && isTransient(rejected.reason()));
     }
 
-    private boolean isPassing(ChangeRejection reason) {
+    private boolean isTransient(ChangeRejection reason) {
         return switch (reason) {
             case ChangeRejection.NotLeader(var leader) -> leader == null;
             case ChangeRejection.MembershipMismatch _ -> kind == Kind.MEMBERSHIP_CHANGE;
@@ -219,11 +219,11 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     public void expire() {
         RequestFailure failure;
         synchronized (this) {
-            isOver = true;
-            if (setback == null && System.nanoTime() - awaitsRetryUntil < 0) {
+            isFinished = true;
+            if (lastFailure == null && System.nanoTime() - awaitsRetryUntil < 0) {
                 return;
             }
-            failure = setback != null ? setback : timeout();
+            failure = lastFailure != null ? lastFailure : timeout();
         }
         end(failure);
     }
@@ -232,11 +232,11 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         return new RequestFailure(
                 FailureCategory.TIMED_OUT,
                 "request timed out waiting for a quorum",
-                kind == Kind.READ ? Outcome.NOT_DONE : Outcome.UNKNOWN);
+                kind == Kind.READ ? Outcome.NOT_APPLIED : Outcome.UNKNOWN);
     }
 
     private void end(RequestFailure failure) {
         deadlines.remove(this);
-        answer.completeExceptionally(explanation.apply(failure));
+        response.completeExceptionally(explanation.apply(failure));
     }
 }

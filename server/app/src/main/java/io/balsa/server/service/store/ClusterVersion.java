@@ -58,8 +58,8 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
         return outdated.isEmpty()
                 ? cluster.propose(new RaiseVersion(version))
                 : CompletableFuture.failedFuture(
-                        RequestFailure.refused(
-                                FailureCategory.REFUSED,
+                        RequestFailure.rejected(
+                                FailureCategory.CHANGE_REJECTED,
                                 ("these members are unreachable or too old for this command: %s."
                                                 + " Upgrade and start them first")
                                         .formatted(outdated)));
@@ -68,7 +68,7 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
     private record RaftCluster(ReplicatedStore store) implements Cluster {
         @Override
         public CompletableFuture<Integer> version() {
-            return store.ask(KvStore::version, Consistency.LOCAL);
+            return store.queryAsCluster(KvStore::version, Consistency.LOCAL);
         }
 
         @Override

@@ -33,16 +33,16 @@ public final class DeletionLimit {
     private static final long SMALL_BYTES = 4 << 10;
 
     private final long bytesMax;
-    private final LongSupplier largestPair;
+    private final LongSupplier largestKeyValue;
 
     /// The total size of admitted deletions that are still in flight.
-    private final AtomicLong underWay = new AtomicLong();
+    private final AtomicLong inFlight = new AtomicLong();
 
     /// @param bytesMax the memory for the history, above which it is compacted
-    /// @param largestPair see [KvStore#largestKeyValueOnDisk]
-    public DeletionLimit(long bytesMax, LongSupplier largestPair) {
+    /// @param largestKeyValue see [KvStore#largestKeyValueOnDisk]
+    public DeletionLimit(long bytesMax, LongSupplier largestKeyValue) {
         this.bytesMax = bytesMax;
-        this.largestPair = largestPair;
+        this.largestKeyValue = largestKeyValue;
     }
 
     /// Calls `write` if there is space for what the command may delete or overwrite.
@@ -72,11 +72,11 @@ public final class DeletionLimit {
 
     private boolean isSmall(Operation operation) {
         if (operation instanceof Operation.Put(_, var value, _, _)) {
-            return largestPair.getAsLong() <= SMALL_BYTES + (value == null ? 0 : value.size());
+            return largestKeyValue.getAsLong() <= SMALL_BYTES + (value == null ? 0 : value.size());
         }
         var ranges = written(operation).toList();
         return ranges.stream().allMatch(KeyRange::isSingle)
-                && ranges.size() * largestPair.getAsLong() <= SMALL_BYTES;
+                && ranges.size() * largestKeyValue.getAsLong() <= SMALL_BYTES;
     }
 
     private static Stream<KeyRange> written(Operation operation) {
@@ -101,7 +101,8 @@ public final class DeletionLimit {
         for (var id : leases) {
             keys += store.leaseKeys(id, Bytes.EMPTY, KvStore.REVOKE_KEYS_MAX - keys).size();
         }
-        return Math.min(keys * largestPair.getAsLong(), Math.min(Lease.REVOKE_BYTES_MAX, bytesMax));
+        return Math.min(
+                keys * largestKeyValue.getAsLong(), Math.min(Lease.REVOKE_BYTES_MAX, bytesMax));
     }
 
     /// The size in bytes of the key-values to delete, and of the history.
@@ -111,7 +112,7 @@ public final class DeletionLimit {
             ReplicatedStore store,
             ToLongFunction<KvStore> deleted,
             Supplier<CompletableFuture<StoreResult>> write) {
-        return store.ask(
+        return store.queryAsCluster(
                         replica -> new Sizes(deleted.applyAsLong(replica), replica.historyBytes()),
                         Consistency.LINEARIZABLE)
                 .thenCompose(
@@ -128,13 +129,13 @@ public final class DeletionLimit {
                                             + " time")
                                     .formatted(sizes.deleted, bytesMax)));
         }
-        if (underWay.addAndGet(sizes.deleted) + sizes.history > 2 * bytesMax) {
-            underWay.addAndGet(-sizes.deleted);
+        if (inFlight.addAndGet(sizes.deleted) + sizes.history > 2 * bytesMax) {
+            inFlight.addAndGet(-sizes.deleted);
             return CompletableFuture.failedFuture(
-                    RequestFailure.refused(
+                    RequestFailure.rejected(
                             FailureCategory.OVERLOADED,
                             "earlier deletions have not been compacted yet: retry shortly"));
         }
-        return write.get().whenComplete((_, _) -> underWay.addAndGet(-sizes.deleted));
+        return write.get().whenComplete((_, _) -> inFlight.addAndGet(-sizes.deleted));
     }
 }

@@ -53,17 +53,17 @@ record PreProposalCheck(
     private record Finding(Optional<Problem> problem, long expensiveKeys) {}
 
     private CompletableFuture<?> check(Consistency consistency) {
-        return store.ask(this::examine, consistency)
+        return store.queryAsCluster(this::examine, consistency)
                 .thenCompose(finding -> {
                     if (finding.expensiveKeys > 0 && command instanceof Command.Execute execute) {
                         return checkOnWorker(execute, finding.expensiveKeys)
-                                .thenCompose(this::refuseIfPresent);
+                                .thenCompose(this::rejectIfPresent);
                     }
                     return finding.problem.isPresent()
                                     && consistency == Consistency.LOCAL
                                     && !isRetry
                             ? check(Consistency.LINEARIZABLE).thenApply(_ -> null)
-                            : refuseIfPresent(finding.problem);
+                            : rejectIfPresent(finding.problem);
                 });
     }
 
@@ -85,16 +85,16 @@ record PreProposalCheck(
                 replica -> replica.deferredProblem(execute);
         return store.catchUp()
                 .thenCompose(_ ->
-                        caller.rehearse(
+                        caller.dryRun(
                                 keys,
                                 () ->
                                         Optional.ofNullable(
-                                                store.ask(freeze, Consistency.LOCAL)
+                                                store.queryAsCluster(freeze, Consistency.LOCAL)
                                                         .join()
                                                         .get())));
     }
 
-    private CompletableFuture<@Nullable Object> refuseIfPresent(Optional<Problem> problem) {
+    private CompletableFuture<@Nullable Object> rejectIfPresent(Optional<Problem> problem) {
         return problem.isEmpty() || isRetry
                 ? completedFuture(null)
                 : failedFuture(RequestFailure.of(problem.get()));

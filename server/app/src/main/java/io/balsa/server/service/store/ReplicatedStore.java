@@ -86,7 +86,9 @@ public final class ReplicatedStore {
         this.deadlines = deadlines;
         this.options = options;
         this.catchUp =
-                new CatchUp(node.state(), () -> ask(KvStore::revision, Consistency.LINEARIZABLE));
+                new CatchUp(
+                        node.state(),
+                        () -> queryAsCluster(KvStore::revision, Consistency.LINEARIZABLE));
     }
 
     // ---- For clients ----
@@ -157,7 +159,7 @@ public final class ReplicatedStore {
     /// Executes a range query or a read-only transaction.
     public CompletableFuture<StoreResult> read(
             CallerContext caller, Operation query, Consistency consistency) {
-        var question =
+        var reader =
                 permitted(
                         caller,
                         PermissionCheck.toExecute(query),
@@ -167,16 +169,17 @@ public final class ReplicatedStore {
                 query instanceof RangeQuery range
                         && range.keys().isSingle()
                         && store.largestKeyValueOnDisk() == 0;
-        var how = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
+        var requestOptions = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
         return retry(
                 () ->
                         unlessCancelled(
-                                caller, () -> readOnce(question, forClient(consistency), how)),
+                                caller,
+                                () -> readOnce(reader, forClient(consistency), requestOptions)),
                 (outcome, response) -> {
                     if (outcome instanceof KvResult ready) {
                         complete(response, now(), ready);
                     } else {
-                        readOnWorker(caller, question, response);
+                        readOnWorker(caller, reader, response);
                     }
                 },
                 Kind.READ);
@@ -185,10 +188,10 @@ public final class ReplicatedStore {
     /// The view is taken only once a worker is free, so that queued reads do not pin old state.
     private void readOnWorker(
             CallerContext caller,
-            Function<KvStore, LazyResult> question,
+            Function<KvStore, LazyResult> reader,
             CompletableFuture<StoreResult> response) {
         var _ =
-                caller.compute(() -> ask(question, Consistency.LOCAL).join().result())
+                caller.compute(() -> queryAsCluster(reader, Consistency.LOCAL).join().result())
                         .whenComplete((result, failure) -> {
                             if (failure == null) {
                                 complete(response, now(), result);
@@ -201,11 +204,11 @@ public final class ReplicatedStore {
     private Function<KvStore, LazyResult> permitted(
             CallerContext caller,
             PermissionCheck requirement,
-            Function<KvStore, LazyResult> question) {
+            Function<KvStore, LazyResult> reader) {
         return replica -> {
             var problem = requirement.check(replica.authorization(), caller.principal());
             return problem == null
-                    ? question.apply(replica)
+                    ? reader.apply(replica)
                     : new Rejected(replica.revision(), problem);
         };
     }
@@ -227,11 +230,11 @@ public final class ReplicatedStore {
 
     /// Reads the store with any function, if the caller meets `requirement` in the same state.
     ///
-    /// @param question runs on the apply thread, so it must be fast
+    /// @param reader runs on the apply thread, so it must be fast
     public <T> CompletableFuture<T> query(
             CallerContext caller,
             PermissionCheck requirement,
-            Function<KvStore, T> question,
+            Function<KvStore, T> reader,
             Consistency consistency) {
         Function<KvStore, T> guarded =
                 replica -> {
@@ -239,9 +242,9 @@ public final class ReplicatedStore {
                     if (problem != null) {
                         throw new CompletionException(RequestFailure.of(problem));
                     }
-                    return question.apply(replica);
+                    return reader.apply(replica);
                 };
-        return unlessCancelled(caller, () -> ask(guarded, forClient(consistency)));
+        return unlessCancelled(caller, () -> queryAsCluster(guarded, forClient(consistency)));
     }
 
     /// Scans this member's latest key-values on a worker, from a point-in-time view.
@@ -287,17 +290,18 @@ public final class ReplicatedStore {
 
     /// Reads the store with any function, without checking permissions.
     ///
-    /// @param question runs on the apply thread, so it must be fast
-    public <T> CompletableFuture<T> ask(Function<KvStore, T> question, Consistency consistency) {
+    /// @param reader runs on the apply thread, so it must be fast
+    public <T> CompletableFuture<T> queryAsCluster(
+            Function<KvStore, T> reader, Consistency consistency) {
         return this.<T, T>retry(
-                () -> readOnce(question, consistency, DEFAULT),
+                () -> readOnce(reader, consistency, DEFAULT),
                 (result, response) -> response.complete(result),
                 Kind.READ);
     }
 
     /// Frees the memory of compacted revisions, in steps short enough not to delay other requests.
     public CompletableFuture<Boolean> freeCompacted() {
-        return ask(KvStore::freeSome, Consistency.LOCAL)
+        return queryAsCluster(KvStore::freeSome, Consistency.LOCAL)
                 .thenComposeAsync(isMore -> isMore ? freeCompacted() : completedFuture(true));
     }
 
@@ -358,22 +362,22 @@ public final class ReplicatedStore {
     }
 
     private CompletableFuture<Applied<LazyResult>> propose(ByteBuffer command) {
-        return unlessOutside(() -> node.propose(command, UNCOPIED));
+        return ifMember(() -> node.propose(command, UNCOPIED));
     }
 
     private <T> CompletableFuture<T> readOnce(
-            Function<KvStore, T> question, Consistency consistency, RequestOptions how) {
+            Function<KvStore, T> reader, Consistency consistency, RequestOptions requestOptions) {
         Supplier<CompletableFuture<T>> read =
-                () -> node.read(consistency, () -> question.apply(store), how);
-        return consistency == Consistency.LOCAL ? read.get() : unlessOutside(read);
+                () -> node.read(consistency, () -> reader.apply(store), requestOptions);
+        return consistency == Consistency.LOCAL ? read.get() : ifMember(read);
     }
 
     /// Fails immediately if this member is not part of a cluster.
-    private <T> CompletableFuture<T> unlessOutside(Supplier<CompletableFuture<T>> attempt) {
-        var obstacle = NotAMember.obstacle(node.state());
-        return obstacle == null
+    private <T> CompletableFuture<T> ifMember(Supplier<CompletableFuture<T>> attempt) {
+        var rejection = NotAMember.rejectionReason(node.state());
+        return rejection == null
                 ? attempt.get()
-                : failedFuture(RequestFailure.dropped(FailureCategory.NO_LEADER, obstacle));
+                : failedFuture(RequestFailure.dropped(FailureCategory.NO_LEADER, rejection));
     }
 
     private static void complete(

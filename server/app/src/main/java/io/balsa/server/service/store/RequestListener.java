@@ -13,6 +13,6 @@ public interface RequestListener {
 
     /// Must be fast.
     ///
-    /// @param isAnswered false if the request failed or was rejected
-    void onEnd(Access access, boolean isAnswered);
+    /// @param succeeded false if the request failed or was rejected
+    void onEnd(Access access, boolean succeeded);
 }

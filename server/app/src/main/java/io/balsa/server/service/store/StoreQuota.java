@@ -38,10 +38,10 @@ public final class StoreQuota {
         var quota = new StoreQuota(store, bytes, clock);
         var _ =
                 clock.scheduleWithFixedDelay(
-                        quota::look, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+                        quota::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         var state = store.state();
         var applied = state.appliedIndex();
         if (isBusy || applied == comparedAt || !state.member().equals(state.leader())) {
@@ -49,7 +49,7 @@ public final class StoreQuota {
         }
         isBusy = true;
         var _ =
-                store.ask(this::needsQuota, Consistency.LOCAL)
+                store.queryAsCluster(this::needsQuota, Consistency.LOCAL)
                         .thenCompose(needsQuota ->
                                 needsQuota
                                         ? store.executeInTerm(new SetQuota(bytes), state.term())

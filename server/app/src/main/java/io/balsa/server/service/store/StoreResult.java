@@ -52,10 +52,10 @@ public record StoreResult(EntryId at, KvResult result) {
                 };
     }
 
-    private static long cost(List<KeyValue> pairs) {
-        var cost = (long) PART_BYTES * pairs.size();
-        for (var i = 0; i < pairs.size() && cost <= SMALL_BYTES_MAX; i++) {
-            cost += pairs.get(i).bytes();
+    private static long cost(List<KeyValue> keyValues) {
+        var cost = (long) PART_BYTES * keyValues.size();
+        for (var i = 0; i < keyValues.size() && cost <= SMALL_BYTES_MAX; i++) {
+            cost += keyValues.get(i).bytes();
         }
         return cost;
     }

@@ -14,8 +14,8 @@ public final class EventBatch {
     private static final int JOINED_BYTES_MAX = 1 << 20;
 
     private final List<WatchEvent> events;
-    private @Nullable Form plain;
-    private @Nullable Form withPrevious;
+    private @Nullable Encoding plain;
+    private @Nullable Encoding withPrevious;
 
     /// @param events at least one, ordered by revision
     EventBatch(List<WatchEvent> events) {
@@ -44,7 +44,7 @@ public final class EventBatch {
     ///
     /// @param previous whether to include the previous key-values
     long revisionBytesMax(boolean previous) {
-        return form(previous).revisionBytesMax;
+        return encoding(previous).revisionBytesMax;
     }
 
     /// Encodes the next event, so that [#encoded] need not encode them all in one step.
@@ -52,41 +52,41 @@ public final class EventBatch {
     /// @param previous whether to include the previous key-values
     /// @return whether more events remain
     boolean encodeNext(boolean previous) {
-        var form = form(previous);
-        if (form.encodedEvents < events.size()) {
-            events.get(form.encodedEvents++).encoded(previous);
+        var encoding = encoding(previous);
+        if (encoding.encodedEvents < events.size()) {
+            events.get(encoding.encodedEvents++).encoded(previous);
         }
-        return form.encodedEvents < events.size();
+        return encoding.encodedEvents < events.size();
     }
 
     /// The encoded events, in order. The bytes must not be modified.
     ///
     /// @param previous whether to include the previous key-values
     public List<byte[]> encoded(boolean previous) {
-        return form(previous).encoded();
+        return encoding(previous).encoded();
     }
 
-    private Form form(boolean previous) {
-        var form = previous ? withPrevious : plain;
-        if (form == null) {
-            form = new Form(previous);
+    private Encoding encoding(boolean previous) {
+        var encoding = previous ? withPrevious : plain;
+        if (encoding == null) {
+            encoding = new Encoding(previous);
             if (previous) {
-                withPrevious = form;
+                withPrevious = encoding;
             } else {
-                plain = form;
+                plain = encoding;
             }
         }
-        return form;
+        return encoding;
     }
 
     /// The encoding of the events, with or without the previous key-values.
-    private final class Form {
+    private final class Encoding {
         final long revisionBytesMax;
         int encodedEvents;
         private final boolean previous;
         private @Nullable List<byte[]> encoded;
 
-        Form(boolean previous) {
+        Encoding(boolean previous) {
             this.previous = previous;
             var max = 0L;
             var revision = 0L;

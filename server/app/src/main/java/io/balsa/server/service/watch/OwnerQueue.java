@@ -38,7 +38,7 @@ final class OwnerQueue {
 
     /// Gives a new owner credit for one slice. Any more would reward closing all streams and
     /// reconnecting.
-    void welcome(WatchOwner owner, long now) {
+    void grantInitialCredit(WatchOwner owner, long now) {
         owner.paidUntilNanos = now - price * SLICE_NANOS;
     }
 

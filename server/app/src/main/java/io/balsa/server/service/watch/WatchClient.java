@@ -16,7 +16,7 @@ public interface WatchClient {
     /// A watch was rejected.
     ///
     /// @param revision of the store
-    void onRefused(String reason, long revision);
+    void onRejected(String reason, long revision);
 
     /// Receives the next events of a watch: all events of one or more revisions.
     ///

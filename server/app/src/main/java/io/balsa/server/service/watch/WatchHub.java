@@ -135,16 +135,16 @@ public final class WatchHub implements AutoCloseable {
     /// @param owner the principal that the stream is charged to; equal objects share time and
     ///   memory
     /// @param connection identifies the client's connection, for the per-connection watch limit
-    /// @param objections returns why the client may not read some keys now, or null. It is called
+    /// @param accessCheck returns why the client may not read some keys now, or null. It is called
     ///   for every response, and must be fast
     public WatchStream open(
             WatchClient client,
             Object owner,
             Object connection,
-            Function<KeyRange, @Nullable Problem> objections) {
+            Function<KeyRange, @Nullable Problem> accessCheck) {
         var stream =
                 new WatchStream(
-                        this, owners.compute(owner, this::retain), client, connection, objections);
+                        this, owners.compute(owner, this::retain), client, connection, accessCheck);
         streams.add(stream);
         if (isClosed) {
             stop(stream);
@@ -157,7 +157,7 @@ public final class WatchHub implements AutoCloseable {
         var owner = known;
         if (owner == null) {
             owner = new WatchOwner(principal, log, this::encode, responseBytesMax);
-            queue.welcome(owner, clock.getAsLong());
+            queue.grantInitialCredit(owner, clock.getAsLong());
         }
         owner.streams++;
         return owner;
@@ -232,7 +232,7 @@ public final class WatchHub implements AutoCloseable {
             while (!isClosed) {
                 var revision = revision();
                 turn();
-                rest(revision - before >= BUSY_REVISIONS);
+                park(revision - before >= BUSY_REVISIONS);
                 before = revision;
             }
         } catch (RuntimeException | Error broken) {
@@ -285,7 +285,7 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /// Waits until there is something to do.
-    private void rest(boolean isBusy) {
+    private void park(boolean isBusy) {
         var now = clock.getAsLong();
         var nanos = Math.min(queue.nanosToNext(now), schedule.nanosToNext(now));
         if (nanos == 0) {

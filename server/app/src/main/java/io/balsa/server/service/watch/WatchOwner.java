@@ -89,7 +89,7 @@ final class WatchOwner {
             return false;
         }
         var stream = awaitingProgress.removeFirst();
-        if (!stream.answerProgress(dispatcher.revision())) {
+        if (!stream.sendProgress(dispatcher.revision())) {
             awaitingProgress.add(stream);
         }
         return true;

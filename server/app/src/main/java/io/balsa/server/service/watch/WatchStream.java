@@ -30,7 +30,7 @@ public final class WatchStream {
     private final WatchOwner owner;
     private final WatchClient client;
     private final Object connection;
-    private final Function<KeyRange, @Nullable Problem> objections;
+    private final Function<KeyRange, @Nullable Problem> accessCheck;
 
     /// Whether the client has called [#close].
     private volatile boolean isAbandoned;
@@ -56,12 +56,12 @@ public final class WatchStream {
             WatchOwner owner,
             WatchClient client,
             Object connection,
-            Function<KeyRange, @Nullable Problem> objections) {
+            Function<KeyRange, @Nullable Problem> accessCheck) {
         this.hub = hub;
         this.owner = owner;
         this.client = client;
         this.connection = connection;
-        this.objections = objections;
+        this.accessCheck = accessCheck;
     }
 
     /// Creates a watch.
@@ -74,8 +74,8 @@ public final class WatchStream {
     }
 
     /// Rejects a create request, in order with the other responses.
-    public void refuse(String reason) {
-        request(() -> client.onRefused(reason, hub.revision()));
+    public void reject(String reason) {
+        request(() -> client.onRejected(reason, hub.revision()));
     }
 
     /// Cancels a watch. Does nothing if no watch has this id.
@@ -147,7 +147,7 @@ public final class WatchStream {
         var revision = hub.revision();
         var problem = problem(options, wantedId);
         if (problem != null) {
-            client.onRefused(problem, revision);
+            client.onRejected(problem, revision);
             return;
         }
         var watcher = new Watcher(wantedId == 0 ? nextId++ : wantedId, this, options);
@@ -178,26 +178,24 @@ public final class WatchStream {
         if (wantedId == ALL || (wantedId != 0 && watchers.containsKey(wantedId))) {
             return "mvcc: duplicate watch ID provided on the WatchStream";
         }
-        var objection = objection(options.keys());
-        return objection == null
-                ? hub.budget().add(owner.principal, connection, options)
-                : objection;
+        var denial = denial(options.keys());
+        return denial == null ? hub.budget().add(owner.principal, connection, options) : denial;
     }
 
     /// Why the client may not read some keys, or null.
-    private @Nullable String objection(KeyRange keys) {
-        var problem = objections.apply(keys);
+    private @Nullable String denial(KeyRange keys) {
+        var problem = accessCheck.apply(keys);
         return problem == null ? null : "etcdserver: " + problem.message();
     }
 
     /// Whether the client may still read the keys of a watch. If not, the watch is cancelled.
     boolean isPermitted(Watcher watcher) {
-        var objection = objection(watcher.options().keys());
-        if (objection == null) {
+        var denial = denial(watcher.options().keys());
+        if (denial == null) {
             return true;
         }
         end(watcher);
-        client.onCancelled(watcher.id(), objection, hub.revision());
+        client.onCancelled(watcher.id(), denial, hub.revision());
         return false;
     }
 
@@ -315,7 +313,7 @@ public final class WatchStream {
     /// Watches that have lost their permission are cancelled first.
     ///
     /// @return false if the watches have not reached the revision yet
-    boolean answerProgress(long revision) {
+    boolean sendProgress(long revision) {
         if (isClosed || wantedRevision == 0 || behind > 0) {
             return true;
         }

@@ -42,7 +42,8 @@ public final class RevisionTimes {
                         () -> {
                             var asked = currentTimeMillis();
                             var _ =
-                                    store.ask(KvStore::revision, Consistency.LINEARIZABLE)
+                                    store.queryAsCluster(
+                                                    KvStore::revision, Consistency.LINEARIZABLE)
                                             .thenAccept(revision ->
                                                     add(revision, asked, currentTimeMillis()));
                         },

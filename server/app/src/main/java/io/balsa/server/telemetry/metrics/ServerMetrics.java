@@ -231,7 +231,7 @@ public final class ServerMetrics implements AutoCloseable {
         return replicated == null
                 ? completedFuture(false)
                 : replicated
-                        .ask(KvStore::extent, Consistency.LOCAL)
+                        .queryAsCluster(KvStore::extent, Consistency.LOCAL)
                         .thenAccept(extent::set)
                         .handle((_, failure) -> failure == null);
     }

@@ -55,8 +55,8 @@ final class StoreMeters implements RequestListener {
     }
 
     @Override
-    public void onEnd(Access access, boolean isAnswered) {
-        var counter = (isAnswered ? successes : errors).get(access);
+    public void onEnd(Access access, boolean succeeded) {
+        var counter = (succeeded ? successes : errors).get(access);
         if (counter != null) {
             counter.increment();
         }

@@ -113,7 +113,7 @@ class KvServiceTest {
     /// The first write went to a leader without a quorum, so its result is unknown.
     @Test
     void saysWhetherAWriteMayHaveHappened() throws Exception {
-        var servers = members.threeThatAreSlowToGiveUp();
+        var servers = members.threeWithSlowStepDown();
         var leader = TestMembers.leader(servers);
         execute(leader, put("warm", "up"));
         servers.stream().filter(server -> server != leader).forEach(Server::close);

@@ -213,7 +213,7 @@ class EtcdLeaseTest {
 
     @Test
     void leasesSurviveARestart() throws Exception {
-        var settings = TestMembers.settings(members.folder());
+        var settings = TestMembers.settings(members.directory());
         try (var first = members.start(settings)) {
             TestMembers.awaitLeader(first);
             var _ = grant(first, 100, 7);

@@ -87,7 +87,7 @@ class GatewayStreamsTest {
     }
 
     private Map<String, String> withoutAGroup() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
         return settings;
     }

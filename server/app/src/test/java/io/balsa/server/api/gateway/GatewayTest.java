@@ -138,7 +138,7 @@ class GatewayTest {
 
     @Test
     void letsOnlyAdministratorsChangeMembers() throws Exception {
-        var token = members.folder().resolve("token");
+        var token = members.directory().resolve("token");
         Files.writeString(token, "a-token-of-some-length-0123456789");
         var server = members.alone(Map.of("admin.token_file", token.toString()));
         var update = "{\"ID\":\"1\",\"peerURLs\":[\"http://127.0.0.1:1\"]}";

@@ -46,7 +46,7 @@ class GatewayWithoutAQuorumTest {
 
     @Test
     void aLeaderAnswersEveryRequest() throws Exception {
-        var servers = members.threeThatAreSlowToGiveUp();
+        var servers = members.threeWithSlowStepDown();
         assertThatAllAreAnswered(leaveAlone(TestMembers.leader(servers), servers));
     }
 

@@ -27,7 +27,7 @@ class NotAMemberRoutesTest {
 
     @Test
     void aMemberOfNoGroupSaysHowItComesIntoOne() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
         var stranger = members.start(settings);
 

@@ -19,13 +19,13 @@ class AdminTokenTest {
     private static final String FIRST = "first-0123456789abcdef";
     private static final String SECOND = "second-0123456789abcdef";
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
-    private Path file = folder;
+    private Path file = directory;
 
     @BeforeEach
     void writeFile() throws IOException {
-        file = Files.writeString(folder.resolve("token"), FIRST + "\n");
+        file = Files.writeString(directory.resolve("token"), FIRST + "\n");
     }
 
     @Test

@@ -37,15 +37,15 @@ class ScheduledBackupsTest {
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void savesTheStoreAgainAndAgainAndKeepsTheNewest() throws Exception {
-        var other = Files.createFile(folder.resolve("member-1-notes.db"));
+        var other = Files.createFile(directory.resolve("member-1-notes.db"));
         var server =
                 members.alone(
                         Map.of(
-                                "backup.dir", folder.toString(),
+                                "backup.dir", directory.toString(),
                                 "backup.interval_secs", "1",
                                 "backup.keep", "2"));
         var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
@@ -77,13 +77,13 @@ class ScheduledBackupsTest {
         log.addAppender(appender);
         try {
             var settings = members.settingsOfThree().getLast();
-            settings.put("backup.dir", folder.toString());
+            settings.put("backup.dir", directory.toString());
             members.start(settings);
 
-            var refusal = "no backup in " + folder;
+            var rejection = "no backup in " + directory;
             TestMembers.await(() ->
                     !backups().isEmpty()
-                            || warnings.stream().anyMatch(line -> line.contains(refusal)));
+                            || warnings.stream().anyMatch(line -> line.contains(rejection)));
         } finally {
             log.detachAppender(appender);
             log.setLevel(null);
@@ -92,7 +92,7 @@ class ScheduledBackupsTest {
     }
 
     private List<Path> backups() {
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             return files.filter(file -> file.toString().matches(".*-\\d+T\\d+Z\\.db"))
                     .sorted()
                     .toList();
@@ -111,7 +111,7 @@ class ScheduledBackupsTest {
 
     @Test
     void leavesNothingOfABackupThatFails() throws IOException {
-        var backups = new BackupDirectory(folder.resolve("new"), 7);
+        var backups = new BackupDirectory(directory.resolve("new"), 7);
         assertThat(backups.newest()).isNull();
         backups.save(TEN, out -> out.write("whole".getBytes(UTF_8)));
 
@@ -125,16 +125,16 @@ class ScheduledBackupsTest {
                                 }))
                 .isSameAs(failure);
 
-        assertThat(folder.resolve("new"))
+        assertThat(directory.resolve("new"))
                 .isDirectoryContaining("glob:**/member-7-20261220T100000Z.db");
-        assertThat(folder.resolve("new").toFile().list()).hasSize(1);
+        assertThat(directory.resolve("new").toFile().list()).hasSize(1);
         assertThat(backups.newest()).isEqualTo(TEN);
     }
 
     @Test
     void countsOnlyBackupsOfThisMember() throws IOException {
-        var one = new BackupDirectory(folder, 1);
-        var eleven = new BackupDirectory(folder, 11);
+        var one = new BackupDirectory(directory, 1);
+        var eleven = new BackupDirectory(directory, 11);
         one.save(TEN, out -> {});
         eleven.save(TEN.plusSeconds(60), out -> {});
         one.keep(0);

@@ -77,7 +77,7 @@ record Accounts(TestHttpClient http, Server server) {
 
     /// Starts a cluster of one member from a backup.
     static Server restore(TestMembers members, Path backup) throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder().resolve("data")));
+        var settings = new HashMap<>(TestMembers.settings(members.directory().resolve("data")));
         settings.put("cluster.name", "restored");
         settings.put("node.listen_addr", "127.0.0.1:" + FreePorts.choose(1).getFirst());
         SnapshotRestore.restore(

@@ -145,10 +145,10 @@ class AuditLogTest {
         var server = members.alone();
         put(server, members, "seen");
 
-        var answer = http.json(server, "/audit");
+        var response = http.json(server, "/audit");
 
-        assertThat(answer.get("enabled").asBoolean()).isTrue();
-        assertThat(answer.get("lines").findValuesAsText("text"))
+        assertThat(response.get("enabled").asBoolean()).isTrue();
+        assertThat(response.get("lines").findValuesAsText("text"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"seen\": allowed"));
     }
 
@@ -179,9 +179,9 @@ class AuditLogTest {
                                 });
         var create = WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key));
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
-        var answer = first.get(1, TimeUnit.MINUTES);
+        var response = first.get(1, TimeUnit.MINUTES);
         requests.onCompleted();
-        return answer;
+        return response;
     }
 
     @Test

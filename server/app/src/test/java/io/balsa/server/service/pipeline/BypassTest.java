@@ -76,7 +76,7 @@ class BypassTest {
         var backup =
                 new Accounts(http, origin)
                         .enable()
-                        .backUp(members.channel(origin), members.folder().resolve("backup.db"));
+                        .backUp(members.channel(origin), members.directory().resolve("backup.db"));
         var one = new Accounts(http, Accounts.restore(members, backup));
         var other = new Accounts(http, Accounts.restore(members, backup));
 
@@ -91,7 +91,7 @@ class BypassTest {
     void theHashOfNothingSignsNoTokenAfterARestoreWithoutUsers() throws Exception {
         var origin = members.alone();
         http.postJson(origin, "/v3/auth/role/add", "{'name':'any'}");
-        var backup = members.folder().resolve("backup.db");
+        var backup = members.directory().resolve("backup.db");
         try (var out = Files.newOutputStream(backup)) {
             var parts =
                     MaintenanceGrpc.newBlockingStub(members.channel(origin))
@@ -260,8 +260,8 @@ class BypassTest {
 
     @Test
     void withUsersAnAdminCertificateCountsOnlyAsItsUser() throws Exception {
-        var folder = members.folder();
-        var files = new TestCertificates(folder);
+        var directory = members.directory();
+        var files = new TestCertificates(directory);
         var settings = new HashMap<>(files.settings("tls", "server"));
         settings.put("admin.client_cert_auth", "true");
         var server = members.alone(settings);
@@ -275,7 +275,7 @@ class BypassTest {
                         "user/grant {'user':'root','role':'root'}",
                         "enable {}")) {
             var parts = step.split(" ", 2);
-            assertThat(withCertificate(server, folder, "ann", "/v3/auth/" + parts[0], parts[1]))
+            assertThat(withCertificate(server, directory, "ann", "/v3/auth/" + parts[0], parts[1]))
                     .isEqualTo(200);
         }
 
@@ -285,22 +285,22 @@ class BypassTest {
                         "/admin/change-membership",
                         "/v3/auth/user/list",
                         "/v3/maintenance/hash")) {
-            assertThat(withCertificate(server, folder, "ann", path, "{}")).isEqualTo(403);
-            assertThat(withCertificate(server, folder, "stranger", path, "{}")).isEqualTo(403);
-            assertThat(withCertificate(server, folder, "", path, "{}")).isIn(400, 401);
+            assertThat(withCertificate(server, directory, "ann", path, "{}")).isEqualTo(403);
+            assertThat(withCertificate(server, directory, "stranger", path, "{}")).isEqualTo(403);
+            assertThat(withCertificate(server, directory, "", path, "{}")).isIn(400, 401);
         }
-        assertThat(withCertificate(server, folder, "", "/kv/secret", "x")).isEqualTo(401);
-        assertThat(withCertificate(server, folder, "root", "/v3/auth/user/list", "{}"))
+        assertThat(withCertificate(server, directory, "", "/kv/secret", "x")).isEqualTo(401);
+        assertThat(withCertificate(server, directory, "root", "/v3/auth/user/list", "{}"))
                 .isEqualTo(200);
     }
 
     private static int withCertificate(
-            Server server, Path folder, String name, String path, String body) throws Exception {
+            Server server, Path directory, String name, String path, String body) throws Exception {
         var own =
                 new TlsFiles.CertificateAndKey(
-                        folder.resolve(name + ".pem"), folder.resolve(name + "-key.pem"));
+                        directory.resolve(name + ".pem"), directory.resolve(name + "-key.pem"));
         try (var credentials =
-                        Credentials.open("a test", new TlsFiles(own, folder.resolve("ca.pem")));
+                        Credentials.open("a test", new TlsFiles(own, directory.resolve("ca.pem")));
                 var client = HttpClient.newBuilder().sslContext(credentials.context()).build()) {
             var request =
                     HttpRequest.newBuilder(URI.create("https://" + server.clientAddress() + path))

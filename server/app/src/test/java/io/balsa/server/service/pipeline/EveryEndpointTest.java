@@ -218,7 +218,7 @@ class EveryEndpointTest {
         prepare(origin);
         var backup =
                 new Accounts(http, origin)
-                        .backUp(members.channel(origin), members.folder().resolve("backup.db"));
+                        .backUp(members.channel(origin), members.directory().resolve("backup.db"));
 
         var restored = Accounts.restore(members, backup);
 
@@ -251,7 +251,7 @@ class EveryEndpointTest {
         var servers = members.startAll(settings);
         var tokens = prepare(servers.getFirst());
         servers.subList(1, 3).forEach(Server::closeWithoutTransfer);
-        settings.getLast().put("node.data_dir", members.folder().toString());
+        settings.getLast().put("node.data_dir", members.directory().toString());
         var wiped = members.start(settings.getLast());
         TestMembers.await(() -> wiped.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0);
 

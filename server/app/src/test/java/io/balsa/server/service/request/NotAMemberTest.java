@@ -28,7 +28,7 @@ class NotAMemberTest {
             new LogState(EntryId.NONE, EntryId.NONE, 0, 0, 0, EntryId.NONE);
 
     private final RequestFailure noLeader =
-            new RequestFailure(FailureCategory.NO_LEADER, "none", Outcome.NOT_DONE);
+            new RequestFailure(FailureCategory.NO_LEADER, "none", Outcome.NOT_APPLIED);
     private final RequestFailure timedOut =
             new RequestFailure(FailureCategory.TIMED_OUT, "late", Outcome.UNKNOWN);
 
@@ -58,7 +58,7 @@ class NotAMemberTest {
             names = {"NO_LEADER", "TIMED_OUT"},
             mode = EnumSource.Mode.EXCLUDE)
     void otherFailuresHaveOtherReasons(FailureCategory category) {
-        var failure = new RequestFailure(category, "so", Outcome.NOT_DONE);
+        var failure = new RequestFailure(category, "so", Outcome.NOT_APPLIED);
 
         assertThat(NotAMember.explain(failure, MembershipStatus.NOT_A_MEMBER)).isSameAs(failure);
     }
@@ -67,20 +67,20 @@ class NotAMemberTest {
     void aStrangerThatHearsALeaderOrKnowsAGroupIsOnItsWayIntoOne() {
         var group = Membership.ofVoters(new TreeMap<>(Map.of(ONE, "a:1")));
 
-        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, null, Membership.NONE))
+        assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, Membership.NONE))
                 .contains("belongs to no group yet");
-        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, ONE, Membership.NONE)).isNull();
-        assertThat(obstacle(MembershipStatus.NOT_A_MEMBER, null, group)).isNull();
-        assertThat(obstacle(MembershipStatus.LEARNER, null, group)).isNull();
-        assertThat(obstacle(MembershipStatus.VOTER, null, group)).isNull();
+        assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, ONE, Membership.NONE)).isNull();
+        assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, group)).isNull();
+        assertThat(rejectionReason(MembershipStatus.LEARNER, null, group)).isNull();
+        assertThat(rejectionReason(MembershipStatus.VOTER, null, group)).isNull();
     }
 
     @Test
     void aRemovedMemberServesOnOnlyWhileItLeads() {
-        assertThat(obstacle(MembershipStatus.REMOVED, ONE, Membership.NONE))
+        assertThat(rejectionReason(MembershipStatus.REMOVED, ONE, Membership.NONE))
                 .contains("was removed");
         assertThat(
-                        NotAMember.obstacle(
+                        NotAMember.rejectionReason(
                                 state(
                                         MembershipStatus.REMOVED,
                                         new Role.Leader(),
@@ -89,9 +89,9 @@ class NotAMemberTest {
                 .isNull();
     }
 
-    private static @Nullable String obstacle(
+    private static @Nullable String rejectionReason(
             MembershipStatus membershipStatus, @Nullable MemberId leader, Membership known) {
-        return NotAMember.obstacle(
+        return NotAMember.rejectionReason(
                 state(membershipStatus, new Role.Follower(leader), leader, known));
     }
 

@@ -50,9 +50,9 @@ class RetryingRequestTest {
 
     @Test
     void triesAgainWhatCertainlyDidNotHappen() throws Exception {
-        var answer = request(Kind.WRITE, noLeader, superseded, noLeader);
+        var response = request(Kind.WRITE, noLeader, superseded, noLeader);
 
-        assertThat(answer.get(60, TimeUnit.SECONDS)).isEqualTo("done");
+        assertThat(response.get(60, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
     @Test
@@ -86,7 +86,7 @@ class RetryingRequestTest {
                 new RetryingRequest<String, String>(
                         patient,
                         tries::remove,
-                        (_, answer) -> answer.completeExceptionally(RequestFailure.of(problem)),
+                        (_, response) -> response.completeExceptionally(RequestFailure.of(problem)),
                         Kind.DEDUPLICATED_WRITE,
                         UnaryOperator.identity());
 
@@ -104,17 +104,19 @@ class RetryingRequestTest {
     /// The member itself says so: it knows that no group would answer.
     @Test
     void endsAtOnceWhenAnotherTryIsOfNoUse() {
-        var refusal = new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_DONE);
+        var rejection =
+                new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
 
-        var failure = failure(start(Kind.READ, () -> CompletableFuture.failedFuture(refusal)));
+        var failure = failure(start(Kind.READ, () -> CompletableFuture.failedFuture(rejection)));
 
-        assertThat(failure).isSameAs(refusal);
+        assertThat(failure).isSameAs(rejection);
     }
 
     @Test
     void remembersWhatMayHaveHappenedWhenAnotherTryIsOfNoUse() {
-        var refusal = new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_DONE);
-        Queue<Exception> left = new ArrayDeque<>(List.of(unknown, refusal));
+        var rejection =
+                new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
+        Queue<Exception> left = new ArrayDeque<>(List.of(unknown, rejection));
 
         var failure =
                 failure(
@@ -148,7 +150,7 @@ class RetryingRequestTest {
                             }
                             return requireNonNullElse(tries.poll(), failed(noLeader));
                         },
-                        (result, answer) -> answer.complete(result),
+                        (result, response) -> response.complete(result),
                         Kind.WRITE,
                         UnaryOperator.identity()));
 
@@ -184,12 +186,12 @@ class RetryingRequestTest {
 
     @Test
     void triesAChangeAgainWhileAnotherIsUnderWay() throws Exception {
-        var underWay =
+        var inFlight =
                 new RaftException.ChangeRejected(
                         new ChangeRejection.InProgress(EntryId.NONE), "wait");
 
         assertThat(
-                        request(Kind.MEMBERSHIP_CHANGE, underWay, underWay, underWay)
+                        request(Kind.MEMBERSHIP_CHANGE, inFlight, inFlight, inFlight)
                                 .get(60, TimeUnit.SECONDS))
                 .isEqualTo("done");
     }
@@ -201,20 +203,20 @@ class RetryingRequestTest {
 
         var failure = failure(request(Kind.MEMBERSHIP_CHANGE, unwanted));
 
-        assertThat(failure.category()).isEqualTo(FailureCategory.REFUSED);
+        assertThat(failure.category()).isEqualTo(FailureCategory.CHANGE_REJECTED);
     }
 
     /// A learner may take long to catch up.
     @Test
     void letsAChangeLastLongerThanItWouldBeTriedAgain() throws Exception {
         var late = new CompletableFuture<String>();
-        var answer = startBriefly(Kind.MEMBERSHIP_CHANGE, () -> late);
+        var response = startBriefly(Kind.MEMBERSHIP_CHANGE, () -> late);
         var write = startBriefly(Kind.WRITE, CompletableFuture::new);
 
         assertThat(failure(write).category()).isEqualTo(FailureCategory.TIMED_OUT);
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
         late.complete("done");
-        assertThat(answer.get(60, TimeUnit.SECONDS)).isEqualTo("done");
+        assertThat(response.get(60, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
     /// Its time does not run any more when the group has answered.
@@ -266,7 +268,7 @@ class RetryingRequestTest {
         return new RetryingRequest<String, String>(
                         deadlines,
                         attempt,
-                        (result, answer) -> answer.complete(result),
+                        (result, response) -> response.complete(result),
                         kind,
                         UnaryOperator.identity())
                 .start();
@@ -276,9 +278,9 @@ class RetryingRequestTest {
         return CompletableFuture.failedFuture(setback);
     }
 
-    private static RequestFailure failure(CompletableFuture<String> answer) {
+    private static RequestFailure failure(CompletableFuture<String> response) {
         try {
-            throw new AssertionError("answered " + answer.orTimeout(30, TimeUnit.SECONDS).join());
+            throw new AssertionError("answered " + response.orTimeout(30, TimeUnit.SECONDS).join());
         } catch (CompletionException expected) {
             if (expected.getCause() instanceof RequestFailure failure) {
                 return failure;

@@ -46,9 +46,9 @@ class EventBatchTest {
     }
 
     private WatchEvent event(long revision) {
-        var pair = new KeyValue(Bytes.of("key"), Bytes.of("value"), revision, revision, 1);
+        var keyValue = new KeyValue(Bytes.of("key"), Bytes.of("value"), revision, revision, 1);
         return new WatchEvent(
-                new KeyChange(pair, null),
+                new KeyChange(keyValue, null),
                 0,
                 (change, _) -> {
                     encodings++;

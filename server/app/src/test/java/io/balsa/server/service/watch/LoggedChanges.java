@@ -36,12 +36,12 @@ final class LoggedChanges {
         var old = pairs.get(key);
         var revision = log.lastRevision() + 1;
         var value = Bytes.of("at " + revision);
-        var pair =
+        var keyValue =
                 old == null
-                        ? pair(key, value, revision, revision, 1)
-                        : pair(key, value, old.createRevision(), revision, old.version() + 1);
-        pairs.put(key, pair);
-        append(revision, List.of(new KeyChange(pair, old)));
+                        ? keyValue(key, value, revision, revision, 1)
+                        : keyValue(key, value, old.createRevision(), revision, old.version() + 1);
+        pairs.put(key, keyValue);
+        append(revision, List.of(new KeyChange(keyValue, old)));
     }
 
     void delete(String key) {
@@ -51,15 +51,16 @@ final class LoggedChanges {
     /// Deletes what is there of a range, at one revision.
     void delete(KeyRange range) {
         var revision = log.lastRevision() + 1;
-        var deleted = pairs.values().stream().filter(pair -> range.contains(pair.key())).toList();
+        var deleted =
+                pairs.values().stream().filter(keyValue -> range.contains(keyValue.key())).toList();
         if (!deleted.isEmpty()) {
-            deleted.forEach(pair -> pairs.remove(pair.key()));
+            deleted.forEach(keyValue -> pairs.remove(keyValue.key()));
             append(revision, deleted.stream().map(old -> deletion(old, revision)).toList());
         }
     }
 
     private static KeyChange deletion(KeyValue old, long revision) {
-        return new KeyChange(pair(old.key(), Bytes.EMPTY, 0, revision, 0), old);
+        return new KeyChange(keyValue(old.key(), Bytes.EMPTY, 0, revision, 0), old);
     }
 
     private void append(long revision, List<KeyChange> changes) {
@@ -68,7 +69,7 @@ final class LoggedChanges {
         log.append(each);
     }
 
-    private static KeyValue pair(
+    private static KeyValue keyValue(
             Bytes key, Bytes value, long created, long modified, long version) {
         return new KeyValue(key, value, created, modified, version);
     }

@@ -36,7 +36,7 @@ final class RecordingClient implements WatchClient {
     }
 
     @Override
-    public void onRefused(String reason, long revision) {
+    public void onRejected(String reason, long revision) {
         configured.add("refused: " + reason);
     }
 

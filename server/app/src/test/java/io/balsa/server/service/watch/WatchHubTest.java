@@ -272,7 +272,7 @@ class WatchHubTest {
     @Test
     void refusesInOrderWithOtherRequests() {
         stream.create(watch("a", 0), 0);
-        stream.refuse("no");
+        stream.reject("no");
         stream.cancel(0);
         settle();
 

@@ -59,7 +59,7 @@ final class HealthRoute implements HttpHandler {
             return "ALARM NOSPACE";
         }
         var state = store.state();
-        if (NotAMember.isOut(state)) {
+        if (NotAMember.isRemoved(state)) {
             return "REMOVED FROM THE GROUP";
         }
         return isLocal || state.leader() != null ? "" : "RAFT NO LEADER";

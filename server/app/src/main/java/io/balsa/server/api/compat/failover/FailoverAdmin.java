@@ -20,7 +20,7 @@ record FailoverAdmin(MembershipRequests changes, LocalMember self) {
 
     /// Founds a cluster with this member alone. The body is ignored.
     Request<HttpResponse> init(HttpRequest request) {
-        return changes.found(new TreeMap<>(Map.of(self.id(), self.peerAddress().toString())))
+        return changes.bootstrap(new TreeMap<>(Map.of(self.id(), self.peerAddress().toString())))
                 .map(FailoverAdmin::done);
     }
 
@@ -32,7 +32,8 @@ record FailoverAdmin(MembershipRequests changes, LocalMember self) {
         var address = fields.text("addr");
         fields.finish();
         return changes.request(
-                        new AddLearner(member, address, false, AddLearner.PATIENCE_NANOS).always())
+                        new AddLearner(member, address, false, AddLearner.DEFAULT_TIMEOUT_NANOS)
+                                .unconditional())
                 .map(FailoverAdmin::done);
     }
 
@@ -42,7 +43,7 @@ record FailoverAdmin(MembershipRequests changes, LocalMember self) {
         var voters = MemberIds.voters(fields.node("voters"));
         var retain = fields.flag("retain", false);
         fields.finish();
-        return changes.request(new ClusterChange.ReplaceVoters(voters, retain).always())
+        return changes.request(new ClusterChange.ReplaceVoters(voters, retain).unconditional())
                 .map(FailoverAdmin::done);
     }
 

@@ -13,8 +13,8 @@ final class FailoverErrors {
     static HttpResponse response(int status, RequestFailure failure) {
         var outcome =
                 switch (failure.outcome()) {
-                    case REFUSED -> "";
-                    case NOT_DONE -> "; it was not done";
+                    case CHANGE_REJECTED -> "";
+                    case NOT_APPLIED -> "; it was not done";
                     case UNKNOWN -> "; it may have been done";
                 };
         return Json.response(status, body -> body.put("Err", failure.getMessage() + outcome));

@@ -37,7 +37,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
         return Request.of(call ->
-                        store.ask(
+                        store.queryAsCluster(
                                 kv -> first(kv, mayReadAll(kv, call) ? PAIRS_MAX : 0),
                                 Consistency.LOCAL))
                 .map(this::form, range -> new StoreResult(EntryId.NONE, range).isSmall());

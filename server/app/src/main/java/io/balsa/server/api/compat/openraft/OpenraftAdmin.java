@@ -29,7 +29,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     /// Nothing, `[]` or `{}` for this member alone. For several: `[[1,"host:port"],…]`, or with
     /// `{"raft_addr":"host:port"}` instead of the address.
     Request<HttpResponse> init(HttpRequest request) throws BadRequest {
-        return changes.found(first(request))
+        return changes.bootstrap(first(request))
                 .map(_ -> Json.response(200, body -> body.putNull("Ok")));
     }
 
@@ -58,7 +58,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     Request<HttpResponse> addLearner(HttpRequest request) throws BadRequest {
         var body = Json.value(request.body());
         var learner = body.isArray() ? older(body) : newer(body);
-        return changes.request(learner.always()).map(this::done);
+        return changes.request(learner.unconditional()).map(this::done);
     }
 
     private static ClusterChange older(JsonNode body) throws BadRequest {
@@ -85,7 +85,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     }
 
     private static ClusterChange learner(MemberId member, String address) {
-        return new AddLearner(member, address, false, AddLearner.PATIENCE_NANOS);
+        return new AddLearner(member, address, false, AddLearner.DEFAULT_TIMEOUT_NANOS);
     }
 
     private static String address(JsonNode node) throws BadRequest {
@@ -119,7 +119,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
 
     private static ClusterChange.Conditional replacing(JsonNode ids, boolean retain)
             throws BadRequest {
-        return new ClusterChange.ReplaceVoters(MemberIds.voters(ids), retain).always();
+        return new ClusterChange.ReplaceVoters(MemberIds.voters(ids), retain).unconditional();
     }
 
     private HttpResponse done(MembershipEntry entry) {
@@ -127,7 +127,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
                 200,
                 body -> {
                     var ok = body.putObject("Ok");
-                    OpenraftJson.putEntry(ok, "log_id", entry.id(), changes.group().state());
+                    OpenraftJson.putEntry(ok, "log_id", entry.id(), changes.admin().state());
                     ok.putObject("data").putNull("value");
                     OpenraftJson.fillMembership(ok.putObject("membership"), entry.membership());
                 });

@@ -10,7 +10,7 @@ import static io.balsa.server.service.backup.snapshot.BoltFormat.META_BYTES;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,7 @@ final class BoltReader implements Closeable {
             throw new IOException("it is not an etcd or Balsa snapshot, or its header is corrupt");
         }
         if (newest.pages > fileBytes / newest.pageBytes) {
-            throw damaged("it was truncated");
+            throw corrupt("it was truncated");
         }
         return newest;
     }
@@ -92,14 +92,14 @@ final class BoltReader implements Closeable {
                 : null;
     }
 
-    /// Passes the entries of a bucket to `taker` in key order. A missing bucket is empty.
-    void forEach(String bucket, Taker taker) throws IOException {
+    /// Passes the entries of a bucket to `consumer` in key order. A missing bucket is empty.
+    void forEach(String bucket, EntryConsumer consumer) throws IOException {
         var name = bucket.getBytes(UTF_8);
         readBytes = 0;
         new Walk(
                         (key, value) -> {
                             if (Arrays.equals(key, name)) {
-                                walk(value, taker);
+                                walk(value, consumer);
                             }
                         },
                         IS_BUCKET)
@@ -111,13 +111,13 @@ final class BoltReader implements Closeable {
         return Math.min(1, (double) readBytes / fileBytes);
     }
 
-    private void walk(byte[] bucket, Taker taker) throws IOException {
+    private void walk(byte[] bucket, EntryConsumer consumer) throws IOException {
         if (bucket.length < BUCKET_BYTES) {
-            throw damaged("a bucket has no root");
+            throw corrupt("a bucket has no root");
         }
         var bytes = BoltFormat.buffer(bucket.length).put(bucket).clear();
         var root = bytes.getLong(0);
-        var walk = new Walk(taker, 0);
+        var walk = new Walk(consumer, 0);
         if (root == 0) {
             walk.page(bytes.position(BUCKET_BYTES).slice().order(bytes.order()), 0);
         } else {
@@ -127,13 +127,13 @@ final class BoltReader implements Closeable {
 
     /// Traverses a tree.
     private final class Walk {
-        private final Taker taker;
+        private final EntryConsumer consumer;
         private final int kind;
         private long bytesLeft = fileBytes;
 
         /// @param kind the only kind of entry to visit
-        Walk(Taker taker, int kind) {
-            this.taker = taker;
+        Walk(EntryConsumer consumer, int kind) {
+            this.consumer = consumer;
             this.kind = kind;
         }
 
@@ -141,13 +141,13 @@ final class BoltReader implements Closeable {
             var position =
                     Math.multiplyHigh(page, meta.pageBytes) == 0 ? page * meta.pageBytes : -1;
             if (depth > DEPTH_MAX || position <= 0 || position > fileBytes - meta.pageBytes) {
-                throw damaged("there is no page " + page);
+                throw corrupt("there is no page " + page);
             }
-            var further = Integer.toUnsignedLong(read(position, HEADER_BYTES).getInt(12));
-            var bytes = (further + 1) * meta.pageBytes;
+            var overflow = Integer.toUnsignedLong(read(position, HEADER_BYTES).getInt(12));
+            var bytes = (overflow + 1) * meta.pageBytes;
             bytesLeft -= bytes;
             if (bytesLeft < 0 || bytes > fileBytes - position || bytes > Integer.MAX_VALUE) {
-                throw damaged("page %d is too long".formatted(page));
+                throw corrupt("page %d is too long".formatted(page));
             }
             readBytes += bytes;
             page(read(position, (int) bytes), depth);
@@ -155,15 +155,15 @@ final class BoltReader implements Closeable {
 
         void page(ByteBuffer page, int depth) throws IOException {
             if (page.capacity() < HEADER_BYTES) {
-                throw damaged("a page is truncated");
+                throw corrupt("a page is truncated");
             }
             var pageKind = page.getShort(8);
             var count = Short.toUnsignedInt(page.getShort(10));
             if ((pageKind != BRANCH && pageKind != LEAF)
                     || HEADER_BYTES + count * ELEMENT_BYTES > page.capacity()) {
-                throw damaged("a page is neither a branch nor a leaf");
+                throw corrupt("a page is neither a branch nor a leaf");
             }
-            var room = page.capacity();
+            var remaining = page.capacity();
             for (var i = 0; i < count; i++) {
                 var at = HEADER_BYTES + i * ELEMENT_BYTES;
                 if (pageKind == BRANCH) {
@@ -173,18 +173,18 @@ final class BoltReader implements Closeable {
                     var keyBytes = page.getInt(at + 8);
                     var name = bytes(page, key, keyBytes);
                     var value = bytes(page, key + keyBytes, page.getInt(at + 12));
-                    if ((long) name.length + value.length > room) {
-                        throw damaged("the entries of a page overlap");
+                    if ((long) name.length + value.length > remaining) {
+                        throw corrupt("the entries of a page overlap");
                     }
-                    room -= name.length + value.length;
-                    taker.take(name, value);
+                    remaining -= name.length + value.length;
+                    consumer.take(name, value);
                 }
             }
         }
 
         private byte[] bytes(ByteBuffer page, long from, int count) throws IOException {
             if (count < 0 || from < 0 || from > page.capacity() - (long) count) {
-                throw damaged("an entry is longer than its page");
+                throw corrupt("an entry is longer than its page");
             }
             var bytes = new byte[count];
             page.get((int) from, bytes);
@@ -196,13 +196,13 @@ final class BoltReader implements Closeable {
         var bytes = BoltFormat.buffer(count);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw damaged("it is truncated");
+                throw corrupt("it is truncated");
             }
         }
         return bytes.clear();
     }
 
-    static IOException damaged(String what) {
+    static IOException corrupt(String what) {
         return new IOException("it is corrupt: " + what);
     }
 

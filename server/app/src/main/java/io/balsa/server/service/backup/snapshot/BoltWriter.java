@@ -39,13 +39,13 @@ final class BoltWriter {
     /// The entries of a bucket.
     @FunctionalInterface
     interface Bucket {
-        /// Passes all entries to `taker`, in the order of their keys.
-        void forEach(Taker taker) throws IOException;
+        /// Passes all entries to `consumer`, in the order of their keys.
+        void forEach(EntryConsumer consumer) throws IOException;
     }
 
     /// Receives an entry.
     @FunctionalInterface
-    interface Taker {
+    interface EntryConsumer {
         void take(byte[] key, byte[] value) throws IOException;
     }
 
@@ -129,7 +129,7 @@ final class BoltWriter {
                 levels.add(new Page(BRANCH));
             }
             var page = levels.get(level);
-            if (!page.hasRoomFor(element)) {
+            if (!page.hasCapacityFor(element)) {
                 add(write(page), levels, level + 1);
             }
             page.add(element);
@@ -159,7 +159,7 @@ final class BoltWriter {
 
         /// A branch always takes two elements, however long their keys, or the tree would never
         /// converge to a root.
-        boolean hasRoomFor(Element element) {
+        boolean hasCapacityFor(Element element) {
             return elements.size() < (kind == BRANCH ? 2 : 1)
                     || bytes + element.bytes() <= PAGE_BYTES;
         }

@@ -4,7 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.EtcdMessages;
 
 import java.io.Closeable;
@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 /// order. Of the compacted history, only the surviving key-values have one.
 final class ChangeRows implements Closeable {
     private static final Comparator<KeyValue> ORDER =
-            comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::place);
+            comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::subRevision);
 
     private final StoreContent content;
     private final long last;
     private final SortedKeyValues old;
 
     private long revision;
-    private long place;
+    private long subRevision;
 
     private ChangeRows(StoreContent content, long last, SortedKeyValues old) {
         this.content = content;
@@ -41,33 +41,35 @@ final class ChangeRows implements Closeable {
     /// The rows that etcd hashes for a revision: of the compacted history, only the key-values that
     /// still exist at that revision. If no key exists then, etcd hashes all rows.
     static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
-        var old = SortedKeyValues.of(taker -> hashedPairs(content, last, taker), ORDER, space);
+        var old =
+                SortedKeyValues.of(
+                        consumer -> hashedKeyValues(content, last, consumer), ORDER, space);
         return new ChangeRows(content, last, old);
     }
 
-    private static void hashedPairs(StoreContent content, long last, Consumer<KeyValue> taker)
-            throws IOException {
+    private static void hashedKeyValues(
+            StoreContent content, long last, Consumer<KeyValue> consumer) throws IOException {
         var isEmpty = new boolean[] {true};
         content.keyValuesAt(
                 last,
-                pair -> {
+                keyValue -> {
                     isEmpty[0] = false;
-                    if (pair.modRevision() <= content.compactedRevision()) {
-                        taker.accept(pair);
+                    if (keyValue.modRevision() <= content.compactedRevision()) {
+                        consumer.accept(keyValue);
                     }
                 });
         if (isEmpty[0]) {
-            content.keyValues(taker);
+            content.keyValues(consumer);
         }
     }
 
-    void forEach(Taker taker) throws IOException {
+    void forEach(EntryConsumer consumer) throws IOException {
         revision = 0;
         try {
-            old.forEach(pair -> pass(pair, taker));
-            content.changes(pair -> {
-                if (pair.modRevision() <= last) {
-                    pass(pair, taker);
+            old.forEach(keyValue -> pass(keyValue, consumer));
+            content.changes(keyValue -> {
+                if (keyValue.modRevision() <= last) {
+                    pass(keyValue, consumer);
                 }
             });
         } catch (UncheckedIOException failure) {
@@ -75,18 +77,21 @@ final class ChangeRows implements Closeable {
         }
     }
 
-    private void pass(KeyValue pair, Taker taker) {
+    private void pass(KeyValue keyValue, EntryConsumer consumer) {
         // Deletions carry no sub-revision, so they follow the previous change.
-        place =
-                pair.modRevision() == revision
-                        ? Math.max(place + 1, pair.subRevision())
-                        : pair.subRevision();
-        revision = pair.modRevision();
-        var isDelete = pair.version() == 0;
-        var kept = isDelete ? KeyValue.deleted(pair.key(), 0) : pair; // As in etcd, only the key.
+        subRevision =
+                keyValue.modRevision() == revision
+                        ? Math.max(subRevision + 1, keyValue.subRevision())
+                        : keyValue.subRevision();
+        revision = keyValue.modRevision();
+        var isDelete = keyValue.version() == 0;
+        var kept =
+                isDelete
+                        ? KeyValue.deleted(keyValue.key(), 0)
+                        : keyValue; // As in etcd, only the key.
         try {
-            taker.take(
-                    new RowKey(revision, place, isDelete).encoded(),
+            consumer.take(
+                    new RowKey(revision, subRevision, isDelete).encoded(),
                     EtcdMessages.keyValue(kept).toByteArray());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

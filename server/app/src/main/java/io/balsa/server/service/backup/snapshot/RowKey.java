@@ -7,18 +7,18 @@ import java.util.Comparator;
 /// The key of a row in etcd's `key` bucket: the revision, `_`, the sub revision, and `t` for a
 /// tombstone.
 ///
-/// @param place the index of the change within its revision, from 0
-record RowKey(long revision, long place, boolean isDelete) {
+/// @param subRevision the index of the change within its revision, from 0
+record RowKey(long revision, long subRevision, boolean isDelete) {
     /// The order of the rows.
     static final Comparator<RowKey> ORDER =
-            Comparator.comparingLong(RowKey::revision).thenComparingLong(RowKey::place);
+            Comparator.comparingLong(RowKey::revision).thenComparingLong(RowKey::subRevision);
 
     private static final int BYTES = 17;
     private static final byte[] DELETED = {'t'};
 
     byte[] encoded() {
         var key = ByteBuffer.allocate(isDelete ? BYTES + 1 : BYTES);
-        key.putLong(revision).put((byte) '_').putLong(place);
+        key.putLong(revision).put((byte) '_').putLong(subRevision);
         return isDelete ? key.put(DELETED).array() : key.array();
     }
 

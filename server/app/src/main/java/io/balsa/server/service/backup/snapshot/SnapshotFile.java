@@ -1,6 +1,6 @@
 package io.balsa.server.service.backup.snapshot;
 
-import static io.balsa.server.service.backup.snapshot.BoltReader.damaged;
+import static io.balsa.server.service.backup.snapshot.BoltReader.corrupt;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -94,7 +94,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
                 "reading",
                 (row, _) -> {
                     if (RowKey.ORDER.compare(last[0], row) >= 0) {
-                        throw damaged("revision %d is out of order".formatted(row.revision()));
+                        throw corrupt("revision %d is out of order".formatted(row.revision()));
                     }
                     last[0] = row;
                 });
@@ -142,7 +142,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     private static void checkWithoutChecksum(long size, Checksum policy) throws IOException {
         if (size % SMALLEST_UNIT != 0) {
-            throw damaged("it was truncated, or bytes were appended");
+            throw corrupt("it was truncated, or bytes were appended");
         }
         if (policy == Checksum.REQUIRED) {
             throw new IOException(
@@ -210,7 +210,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
         var leases = new ArrayList<Lease>();
         database.forEach(SnapshotWriter.LEASES, (_, value) -> leases.add(lease(value)));
         if (leases.stream().map(Lease::id).distinct().count() != leases.size()) {
-            throw damaged("two leases have the same ID");
+            throw corrupt("two leases have the same ID");
         }
         return leases;
     }
@@ -233,7 +233,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
             }
         }
         if (id == 0) {
-            throw damaged("a lease has no ID");
+            throw corrupt("a lease has no ID");
         }
         checkRange("the TTL of a lease", seconds, 0, TTL_SECONDS_MAX);
         var ttlMillis = SECONDS.toMillis(Math.max(1, seconds));
@@ -243,20 +243,21 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// Only the latest version of each key, because etcd may have been stopped in the middle of a
     /// compaction.
     @Override
-    public void keyValues(Consumer<KeyValue> taker) throws IOException {
-        keyValuesAt(compactedRevision, taker);
+    public void keyValues(Consumer<KeyValue> consumer) throws IOException {
+        keyValuesAt(compactedRevision, consumer);
     }
 
     /// In key order.
     @Override
-    public void keyValuesAt(long revision, Consumer<KeyValue> taker) throws IOException {
-        latest(revision, pair -> pair, taker);
+    public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
+        latest(revision, keyValue -> keyValue, consumer);
     }
 
-    /// Passes the latest change of each key up to a revision to `taker`, unless it is a deletion.
+    /// Passes the latest change of each key up to a revision to `consumer`, unless it is a
+    /// deletion.
     ///
-    /// @param needed projects a key-value to the part that `taker` needs
-    private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> taker)
+    /// @param needed projects a key-value to the part that `consumer` needs
+    private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> consumer)
             throws IOException {
         SortedKeyValues.Source changes =
                 sorting ->
@@ -264,33 +265,33 @@ public final class SnapshotFile implements StoreContent, Closeable {
                                 "sorting",
                                 (row, value) -> {
                                     if (row.revision() <= last) {
-                                        sorting.accept(needed.apply(pair(row, value)));
+                                        sorting.accept(needed.apply(keyValue(row, value)));
                                     }
                                 });
         try (var sorted = SortedKeyValues.of(changes, Comparator.comparing(KeyValue::key), space)) {
             var previous = new KeyValue[] {KeyValue.deleted(Bytes.EMPTY, 0)};
             var done = new long[1];
-            sorted.forEach(pair -> {
-                if (previous[0].version() != 0 && !previous[0].key().equals(pair.key())) {
-                    taker.accept(previous[0]);
+            sorted.forEach(keyValue -> {
+                if (previous[0].version() != 0 && !previous[0].key().equals(keyValue.key())) {
+                    consumer.accept(previous[0]);
                 }
-                previous[0] = pair;
+                previous[0] = keyValue;
                 done[0]++;
                 progress.report("reading the keys of", (double) done[0] / sorted.size());
             });
             if (previous[0].version() != 0) {
-                taker.accept(previous[0]);
+                consumer.accept(previous[0]);
             }
         }
     }
 
     @Override
-    public void changes(Consumer<KeyValue> taker) throws IOException {
+    public void changes(Consumer<KeyValue> consumer) throws IOException {
         rows(
                 "reading the history of",
                 (row, value) -> {
                     if (row.revision() > compactedRevision) {
-                        taker.accept(pair(row, value));
+                        consumer.accept(keyValue(row, value));
                     }
                 });
     }
@@ -300,11 +301,11 @@ public final class SnapshotFile implements StoreContent, Closeable {
         void take(RowKey key, byte[] value) throws IOException;
     }
 
-    private void rows(String step, RowConsumer taker) throws IOException {
+    private void rows(String step, RowConsumer consumer) throws IOException {
         database.forEach(
                 SnapshotWriter.CHANGES,
                 (key, value) -> {
-                    taker.take(rowKey(key), value);
+                    consumer.take(rowKey(key), value);
                     progress.report(step, database.partRead());
                 });
     }
@@ -317,32 +318,32 @@ public final class SnapshotFile implements StoreContent, Closeable {
             throw new IOException("it is corrupt: " + wrong.getMessage(), wrong);
         }
         checkRange("a revision", row.revision(), 0, REVISION_MAX);
-        checkRange("a sub revision", row.place(), 0, Integer.MAX_VALUE);
+        checkRange("a sub revision", row.subRevision(), 0, Integer.MAX_VALUE);
         return row;
     }
 
     /// `etcdutl snapshot restore --bump-revision` leaves an empty row, which changes no key.
-    private static KeyValue pair(RowKey row, byte[] value) throws IOException {
-        var pair = io.balsa.wire.etcd.KeyValue.parseFrom(value);
-        var key = ByteStrings.bytes(pair.getKey());
+    private static KeyValue keyValue(RowKey row, byte[] value) throws IOException {
+        var keyValue = io.balsa.wire.etcd.KeyValue.parseFrom(value);
+        var key = ByteStrings.bytes(keyValue.getKey());
         if (row.isDelete() || value.length == 0) {
             return KeyValue.deleted(key, row.revision());
         }
-        checkRange("a create revision", pair.getCreateRevision(), 1, row.revision());
-        checkRange("the version of a key", pair.getVersion(), 1, REVISION_MAX);
+        checkRange("a create revision", keyValue.getCreateRevision(), 1, row.revision());
+        checkRange("the version of a key", keyValue.getVersion(), 1, REVISION_MAX);
         return new KeyValue(
                 key,
-                ByteStrings.bytes(pair.getValue()),
-                pair.getCreateRevision(),
+                ByteStrings.bytes(keyValue.getValue()),
+                keyValue.getCreateRevision(),
                 row.revision(),
-                pair.getVersion(),
-                pair.getLease(),
-                (int) row.place());
+                keyValue.getVersion(),
+                keyValue.getLease(),
+                (int) row.subRevision());
     }
 
     static void checkRange(String what, long value, long min, long max) throws IOException {
         if (value < min || value > max) {
-            throw damaged("%s is %d, not between %d and %d".formatted(what, value, min, max));
+            throw corrupt("%s is %d, not between %d and %d".formatted(what, value, min, max));
         }
     }
 

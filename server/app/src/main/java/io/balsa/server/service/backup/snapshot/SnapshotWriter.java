@@ -9,7 +9,7 @@ import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
-import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.Sha256;
 
 import java.io.Closeable;
@@ -72,12 +72,12 @@ public final class SnapshotWriter implements Closeable {
         buckets.put(UserRows.SETTINGS, users::settings);
         buckets.put(UserRows.USERS, users::users);
         buckets.put(UserRows.ROLES, users::roles);
-        buckets.put(LEASES, taker -> leases(content.leases(), taker));
+        buckets.put(LEASES, consumer -> leases(content.leases(), consumer));
         buckets.put(
                 META,
-                taker -> {
-                    taker.take(bytes(CLUSTER), number(cluster));
-                    meta(content.compactedRevision(), last, taker);
+                consumer -> {
+                    consumer.take(bytes(CLUSTER), number(cluster));
+                    meta(content.compactedRevision(), last, consumer);
                 });
         return new BoltWriter(buckets);
     }
@@ -93,21 +93,22 @@ public final class SnapshotWriter implements Closeable {
         out.write(digest.digest());
     }
 
-    private static void meta(long compacted, EntryId last, Taker taker) throws IOException {
-        taker.take(bytes("consistent_index"), number(last.index()));
+    private static void meta(long compacted, EntryId last, EntryConsumer consumer)
+            throws IOException {
+        consumer.take(bytes("consistent_index"), number(last.index()));
         if (compacted > 0) {
             var revision = new RowKey(compacted, 0, false).encoded();
-            taker.take(bytes(COMPACTED), revision);
-            taker.take(bytes(COMPACTION_SCHEDULED), revision);
+            consumer.take(bytes(COMPACTED), revision);
+            consumer.take(bytes(COMPACTION_SCHEDULED), revision);
         }
-        taker.take(bytes("term"), number(last.term()));
+        consumer.take(bytes("term"), number(last.term()));
     }
 
-    private static void leases(List<Lease> leases, Taker taker) throws IOException {
+    private static void leases(List<Lease> leases, EntryConsumer consumer) throws IOException {
         var inOrder = new ArrayList<>(leases);
         inOrder.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
         for (var lease : inOrder) {
-            taker.take(number(lease.id()), encoded(lease));
+            consumer.take(number(lease.id()), encoded(lease));
         }
     }
 

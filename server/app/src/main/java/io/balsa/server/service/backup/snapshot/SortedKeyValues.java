@@ -47,12 +47,12 @@ final class SortedKeyValues implements Closeable {
     private long size;
 
     /// A sorted run between two file positions.
-    private record Run(long start, long end, int pairs, long checksum) {}
+    private record Run(long start, long end, int keyValues, long checksum) {}
 
     /// Key-values in any order.
     @FunctionalInterface
     interface Source {
-        void forEach(Consumer<KeyValue> taker) throws IOException;
+        void forEach(Consumer<KeyValue> consumer) throws IOException;
     }
 
     private SortedKeyValues(Comparator<KeyValue> order, SortSpace space) {
@@ -87,10 +87,10 @@ final class SortedKeyValues implements Closeable {
         }
     }
 
-    private void add(KeyValue pair) {
-        inHeap.add(pair);
+    private void add(KeyValue keyValue) {
+        inHeap.add(keyValue);
         size++;
-        heapBytes += pair.heapBytes();
+        heapBytes += keyValue.heapBytes();
         if (heapBytes > space.heapBytesMax()) {
             try {
                 writeRun();
@@ -101,21 +101,21 @@ final class SortedKeyValues implements Closeable {
     }
 
     private void writeRun() throws IOException {
-        var channel = fileWithRoom();
+        var channel = fileWithSpace();
         var start = channel.position();
         var checked = new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32C());
         var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES_MAX));
         inHeap.sort(order);
-        for (var pair : inHeap) {
-            out.writeInt(pair.key().size());
-            out.write(pair.key().array());
-            out.writeLong(pair.createRevision());
-            out.writeLong(pair.modRevision());
-            out.writeLong(pair.version());
-            out.writeLong(pair.lease());
-            out.writeInt(pair.subRevision());
-            out.writeInt(pair.value().size());
-            out.write(pair.value().array());
+        for (var keyValue : inHeap) {
+            out.writeInt(keyValue.key().size());
+            out.write(keyValue.key().array());
+            out.writeLong(keyValue.createRevision());
+            out.writeLong(keyValue.modRevision());
+            out.writeLong(keyValue.version());
+            out.writeLong(keyValue.lease());
+            out.writeInt(keyValue.subRevision());
+            out.writeInt(keyValue.value().size());
+            out.write(keyValue.value().array());
         }
         out.flush();
         runs.add(
@@ -128,18 +128,18 @@ final class SortedKeyValues implements Closeable {
         heapBytes = 0;
     }
 
-    private FileChannel fileWithRoom() throws IOException {
-        var folder = space.folder();
-        if (Files.getFileStore(folder).getUsableSpace() - heapBytes < space.freeBytesMin()) {
+    private FileChannel fileWithSpace() throws IOException {
+        var directory = space.directory();
+        if (Files.getFileStore(directory).getUsableSpace() - heapBytes < space.freeBytesMin()) {
             throw new DiskFullException(
                     ("not enough space in %s to sort the keys: that needs their total"
                                     + " size, plus %,d MiB that must stay free")
-                            .formatted(folder, space.freeBytesMin() >> 20));
+                            .formatted(directory, space.freeBytesMin() >> 20));
         }
         if (file == null) {
             file =
                     FileChannel.open(
-                            Files.createTempFile(folder, "sorting-", ".tmp"),
+                            Files.createTempFile(directory, "sorting-", ".tmp"),
                             READ,
                             WRITE,
                             DELETE_ON_CLOSE);
@@ -152,11 +152,11 @@ final class SortedKeyValues implements Closeable {
         return size;
     }
 
-    /// Passes all key-values to `taker`, in order. May be called repeatedly.
-    void forEach(Consumer<KeyValue> taker) throws IOException {
+    /// Passes all key-values to `consumer`, in order. May be called repeatedly.
+    void forEach(Consumer<KeyValue> consumer) throws IOException {
         var channel = file;
         if (channel == null) {
-            inHeap.forEach(taker);
+            inHeap.forEach(consumer);
             return;
         }
         var bufferBytes =
@@ -167,8 +167,8 @@ final class SortedKeyValues implements Closeable {
         }
         while (!readers.isEmpty()) {
             var first = readers.remove();
-            taker.accept(first.take());
-            if (first.pairsLeft > 0) {
+            consumer.accept(first.take());
+            if (first.remaining > 0) {
                 readers.add(first);
             }
         }
@@ -186,7 +186,7 @@ final class SortedKeyValues implements Closeable {
         }
     }
 
-    private static IOException damaged() {
+    private static IOException corrupt() {
         return new IOException("a temporary file is corrupt: check the disk");
     }
 
@@ -194,7 +194,7 @@ final class SortedKeyValues implements Closeable {
     private static final class RunReader {
         private final Run run;
         private final DataInputStream in;
-        private int pairsLeft;
+        private int remaining;
 
         /// Without its value, because a large one from each run would fill the heap.
         private KeyValue next;
@@ -204,12 +204,12 @@ final class SortedKeyValues implements Closeable {
             this.in =
                     new DataInputStream(
                             new BufferedInputStream(new RunInput(file, run), bufferBytes));
-            this.pairsLeft = run.pairs;
+            this.remaining = run.keyValues;
             this.next = readUpToValue();
         }
 
         KeyValue take() throws IOException {
-            var pair =
+            var keyValue =
                     new KeyValue(
                             next.key(),
                             readBytes(),
@@ -218,13 +218,13 @@ final class SortedKeyValues implements Closeable {
                             next.version(),
                             next.lease(),
                             next.subRevision());
-            pairsLeft--;
-            if (pairsLeft > 0) {
+            remaining--;
+            if (remaining > 0) {
                 next = readUpToValue();
             } else if (in.read() >= 0) {
-                throw damaged();
+                throw corrupt();
             }
-            return pair;
+            return keyValue;
         }
 
         private KeyValue readUpToValue() throws IOException {
@@ -241,7 +241,7 @@ final class SortedKeyValues implements Closeable {
         private Bytes readBytes() throws IOException {
             var count = in.readInt();
             if (count < 0 || count > run.end - run.start) {
-                throw damaged();
+                throw corrupt();
             }
             var bytes = new byte[count];
             in.readFully(bytes);
@@ -277,12 +277,12 @@ final class SortedKeyValues implements Closeable {
             var wanted = (int) Math.min(length, run.end - position);
             var count = file.read(ByteBuffer.wrap(target, offset, wanted), position);
             if (count < 0) {
-                throw damaged();
+                throw corrupt();
             }
             checksum.update(target, offset, count);
             position += count;
             if (position == run.end && checksum.getValue() != run.checksum) {
-                throw damaged();
+                throw corrupt();
             }
             return count;
         }

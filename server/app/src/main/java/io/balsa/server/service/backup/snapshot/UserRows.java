@@ -11,7 +11,7 @@ import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.auth.Role;
 import io.balsa.kv.store.auth.User;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.server.service.backup.snapshot.BoltWriter.Taker;
+import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.UserAddOptions;
@@ -34,13 +34,13 @@ record UserRows(AuthState state) {
     private static final String ENABLED = "authEnabled";
     private static final String REVISION = "authRevision";
 
-    void settings(Taker taker) throws IOException {
-        taker.take(bytes(ENABLED), new byte[] {(byte) (state.isEnabled() ? 1 : 0)});
-        taker.take(
+    void settings(EntryConsumer consumer) throws IOException {
+        consumer.take(bytes(ENABLED), new byte[] {(byte) (state.isEnabled() ? 1 : 0)});
+        consumer.take(
                 bytes(REVISION), ByteBuffer.allocate(Long.BYTES).putLong(state.revision()).array());
     }
 
-    void users(Taker taker) throws IOException {
+    void users(EntryConsumer consumer) throws IOException {
         for (var user : state.users().values()) {
             var row =
                     io.balsa.wire.etcd.User.newBuilder()
@@ -50,17 +50,17 @@ record UserRows(AuthState state) {
                             .setOptions(
                                     UserAddOptions.newBuilder()
                                             .setNoPassword(user.passwordHash().isEmpty()));
-            taker.take(user.name().getBytes(UTF_8), row.build().toByteArray());
+            consumer.take(user.name().getBytes(UTF_8), row.build().toByteArray());
         }
     }
 
-    void roles(Taker taker) throws IOException {
+    void roles(EntryConsumer consumer) throws IOException {
         for (var role : state.roles().values()) {
             var row =
                     io.balsa.wire.etcd.Role.newBuilder()
                             .setName(ByteString.copyFromUtf8(role.name()));
             role.permissions().forEach(each -> row.addKeyPermission(EtcdMessages.permission(each)));
-            taker.take(role.name().getBytes(UTF_8), row.build().toByteArray());
+            consumer.take(role.name().getBytes(UTF_8), row.build().toByteArray());
         }
     }
 
@@ -141,22 +141,22 @@ record UserRows(AuthState state) {
             throw new IOException("the name of a %s is empty or not valid UTF-8".formatted(kind));
         }
         if (!Arrays.equals(key, name.toByteArray())) {
-            throw BoltReader.damaged("a %s is stored under another name".formatted(kind));
+            throw BoltReader.corrupt("a %s is stored under another name".formatted(kind));
         }
     }
 
     private static void checkSetting(byte[] key, byte[] value, boolean hasRoot) throws IOException {
         if (Arrays.equals(key, bytes(ENABLED))) {
             if (value.length != 1 || (value[0] != 0 && value[0] != 1)) {
-                throw BoltReader.damaged("authentication is neither enabled nor disabled");
+                throw BoltReader.corrupt("authentication is neither enabled nor disabled");
             }
             if (value[0] == 1 && !hasRoot) {
-                throw BoltReader.damaged(
+                throw BoltReader.corrupt(
                         "authentication is enabled without a user root that has the role root");
             }
         } else if (Arrays.equals(key, bytes(REVISION))) {
             if (value.length != Long.BYTES) {
-                throw BoltReader.damaged("the auth revision is not a number");
+                throw BoltReader.corrupt("the auth revision is not a number");
             }
             var revision = ByteBuffer.wrap(value).getLong();
             SnapshotFile.checkRange("the auth revision", revision, 0, SnapshotFile.REVISION_MAX);

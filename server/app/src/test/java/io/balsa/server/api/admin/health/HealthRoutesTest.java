@@ -22,7 +22,7 @@ class HealthRoutesTest {
 
     @Test
     void isHealthyButNotReadyBeforeItBelongsToAGroup() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
         var server = members.start(settings);
 
@@ -88,7 +88,7 @@ class HealthRoutesTest {
 
     @Test
     void isNotHealthyWhenItsFolderCannotBeWritten() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var server = members.start(settings);
         var folder = Path.of(settings.get("node.data_dir"));
         Files.createDirectory(folder.resolve("PROBE"));
@@ -104,7 +104,7 @@ class HealthRoutesTest {
     void isHealthyWhileItsDiskIsFull() throws Exception {
         var full = Path.of("/dev/full");
         assumeTrue(Files.exists(full), "there is no /dev/full here");
-        var settings = new HashMap<>(TestMembers.settings(members.folder()));
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var server = members.start(settings);
         var folder = Path.of(settings.get("node.data_dir"));
         Files.createSymbolicLink(folder.resolve("PROBE"), full);

@@ -60,7 +60,7 @@ class SnapshotFileTest {
     private final KvStore store = new KvStore();
     private long index = 1;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 400, 900})
@@ -92,7 +92,7 @@ class SnapshotFileTest {
         }
         apply(new Command.Compact(store.revision()));
         write(20);
-        var small = new SortSpace(folder, 1_000, 0);
+        var small = new SortSpace(directory, 1_000, 0);
         var expected = Files.readAllBytes(save());
 
         var file = save(small);
@@ -105,8 +105,8 @@ class SnapshotFileTest {
             for (var at : List.of(store.compactedRevision(), store.revision())) {
                 assertThat(KvHash.of(content, at, small))
                         .isEqualTo(KvHash.of(content, at, SortSpace.HEAP));
-                assertThat(list(taker -> snapshot.keyValuesAt(at, taker)))
-                        .isEqualTo(list(taker -> content.keyValuesAt(at, taker)));
+                assertThat(list(consumer -> snapshot.keyValuesAt(at, consumer)))
+                        .isEqualTo(list(consumer -> content.keyValuesAt(at, consumer)));
             }
             restored.restore(snapshot);
         }
@@ -136,12 +136,12 @@ class SnapshotFileTest {
         var buckets = new TreeMap<String, BoltWriter.Bucket>();
         buckets.put(
                 "deep",
-                taker -> {
+                consumer -> {
                     for (var key : keys) {
-                        taker.take(key.array(), new byte[1]);
+                        consumer.take(key.array(), new byte[1]);
                     }
                 });
-        var file = folder.resolve("deep");
+        var file = directory.resolve("deep");
         try (var out = Files.newOutputStream(file)) {
             new BoltWriter(buckets).writeTo(out);
         }
@@ -212,7 +212,7 @@ class SnapshotFileTest {
 
     @FunctionalInterface
     private interface Source {
-        void pass(Consumer<KeyValue> taker) throws IOException;
+        void pass(Consumer<KeyValue> consumer) throws IOException;
     }
 
     private static List<KeyValue> list(Source source) throws IOException {
@@ -227,9 +227,9 @@ class SnapshotFileTest {
         var file = save();
         var bytes = Files.readAllBytes(file);
         for (var i = 0; i < 200; i++) {
-            var damaged = bytes.clone();
-            damaged[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
-            Files.write(file, damaged);
+            var corrupt = bytes.clone();
+            corrupt[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
+            Files.write(file, corrupt);
 
             assertThatThrownBy(() -> SnapshotFile.open(file))
                     .isInstanceOf(IOException.class)
@@ -270,26 +270,26 @@ class SnapshotFileTest {
         apply(new Command.Compact(50));
         var file = save();
         var bytes = Files.readAllBytes(file);
-        var refused = 0;
+        var rejected = 0;
         for (var i = 0; i < 2_000; i++) {
-            var damaged = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
+            var corrupt = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
             for (var flips = random.nextInt(4); flips >= 0; flips--) {
                 // Mostly in the heads of pages, where the numbers are.
-                var page = random.nextInt(damaged.length / BoltFormat.PAGE_BYTES);
+                var page = random.nextInt(corrupt.length / BoltFormat.PAGE_BYTES);
                 var place = random.nextInt(random.nextBoolean() ? 64 : BoltFormat.PAGE_BYTES);
-                damaged[page * BoltFormat.PAGE_BYTES + place] = (byte) random.nextInt(256);
+                corrupt[page * BoltFormat.PAGE_BYTES + place] = (byte) random.nextInt(256);
             }
-            Files.write(file, damaged);
+            Files.write(file, corrupt);
             try (var snapshot = openDatabase(file)) {
                 snapshot.leases();
                 snapshot.keyValues(_ -> {});
                 snapshot.changes(_ -> {});
             } catch (IOException expected) {
                 assertThat(expected).hasMessageNotContaining("null");
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 
     /// Otherwise a small file could name the same bytes thousands of times.
@@ -308,7 +308,7 @@ class SnapshotFileTest {
 
     @Test
     void refusesWhatIsSomethingElse() throws Exception {
-        var file = folder.resolve("text");
+        var file = directory.resolve("text");
         Files.writeString(file, "no snapshot".repeat(1_000));
 
         assertThatThrownBy(() -> SnapshotFile.open(file))
@@ -350,7 +350,7 @@ class SnapshotFileTest {
     }
 
     private Path save(SortSpace space) throws IOException {
-        var file = folder.resolve("snapshot");
+        var file = directory.resolve("snapshot");
         try (var writer = new SnapshotWriter(store.content(), 17, new EntryId(3, index), space);
                 var out = Files.newOutputStream(file)) {
             writer.writeTo(out);

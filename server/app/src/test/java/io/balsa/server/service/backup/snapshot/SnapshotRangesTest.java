@@ -27,7 +27,7 @@ import java.util.TreeMap;
 
 /// Snapshots with a valid checksum and unusual content.
 class SnapshotRangesTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private record Row(String bucket, ByteString key, ByteString value) {
         static Row of(String bucket, byte[] key, byte[] value) {
@@ -150,10 +150,10 @@ class SnapshotRangesTest {
         for (var first : List.of(rows)) {
             buckets.put(
                     first.bucket,
-                    taker -> {
+                    consumer -> {
                         for (var row : rows) {
                             if (row.bucket.equals(first.bucket)) {
-                                taker.take(row.key.toByteArray(), row.value.toByteArray());
+                                consumer.take(row.key.toByteArray(), row.value.toByteArray());
                             }
                         }
                     });
@@ -161,6 +161,6 @@ class SnapshotRangesTest {
         var out = new ByteArrayOutputStream();
         new BoltWriter(buckets).writeTo(out);
         out.write(Sha256.digest().digest(out.toByteArray()));
-        return Files.write(folder.resolve("snapshot"), out.toByteArray());
+        return Files.write(directory.resolve("snapshot"), out.toByteArray());
     }
 }

@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 class SortedKeyValuesTest {
     private static final Comparator<KeyValue> BY_KEY = Comparator.comparing(KeyValue::key);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// Many have the same key, and some values are larger than a buffer.
     private static List<KeyValue> pairs() {
@@ -42,22 +42,23 @@ class SortedKeyValuesTest {
     void keepsEqualPairsInTheirOrderHoweverManyFitIntoTheHeap(long heapBytes) throws IOException {
         var pairs = pairs();
         try (var sorted =
-                SortedKeyValues.of(pairs::forEach, BY_KEY, new SortSpace(folder, heapBytes, 0))) {
+                SortedKeyValues.of(
+                        pairs::forEach, BY_KEY, new SortSpace(directory, heapBytes, 0))) {
             for (var pass = 0; pass < 2; pass++) {
                 var found = new ArrayList<KeyValue>();
                 sorted.forEach(found::add);
                 assertThat(found).isEqualTo(pairs.stream().sorted(BY_KEY).toList());
             }
         }
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void failsRatherThanFillTheDisk() {
-        var full = new SortSpace(folder, 1, Long.MAX_VALUE);
+        var full = new SortSpace(directory, 1, Long.MAX_VALUE);
         assertThatThrownBy(() -> SortedKeyValues.of(pairs()::forEach, BY_KEY, full))
                 .isInstanceOf(DiskFullException.class)
-                .hasMessageContaining(folder.toString());
-        assertThat(folder).isEmptyDirectory();
+                .hasMessageContaining(directory.toString());
+        assertThat(directory).isEmptyDirectory();
     }
 }
