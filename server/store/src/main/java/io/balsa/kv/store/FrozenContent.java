@@ -9,7 +9,7 @@ import io.balsa.kv.store.mvcc.ReadView;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The content of a store that goes on. Any thread can read it.
+/// A point-in-time view of a live store. Readable on any thread.
 record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthState auth)
         implements StoreContent {
     @Override

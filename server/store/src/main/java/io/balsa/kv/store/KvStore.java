@@ -70,9 +70,39 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// The replicated key-value store of one member.
+/// One member's replica of the key-value store: the state machine that Raft applies commands to. It
+/// combines the MVCC key space, leases, users and roles, client sessions, the quota and the cluster
+/// version.
 ///
-/// Not thread-safe: use one thread at a time, for commands and reads.
+/// ## Invariants
+///
+/// - The state is a function of the log alone. Applying a command reads no clock and no random
+///   numbers, and local settings never affect its outcome. Lease expiry, work limits and the quota
+///   therefore arrive as log entries, and constants marked "part of the format" must not change.
+/// - A command is atomic. It is decoded, authorized and checked against the state and its limits
+///   before the first write, so there is no rollback. A [Rejected] command changes no key, although
+///   its session remembers the rejection.
+/// - An operation that changes keys creates exactly one revision; any other creates none.
+/// - No log entry, however corrupt, makes [#apply] throw. The exception is a cluster version that
+///   this build does not support: the member stops rather than diverge.
+/// - Members that have applied the same entries have the same [#stateDigest], whichever storage
+///   engine they use and whether they replayed the log or restored a snapshot.
+///
+/// ## Threads
+///
+/// Not thread-safe: commands and reads run one at a time on the node's apply thread. To keep that
+/// thread free, expensive work runs elsewhere on copy-on-write views, which are cheap to take and
+/// never change: a large read returns a [LazyResult.Deferred], and [#view], [#delta] and [#content]
+/// can be consumed on any thread. [#auth], [#isFull] and [#changes] are also safe to read
+/// concurrently.
+///
+/// ## Crashes
+///
+/// The store makes nothing durable, not even with the RocksDB engine, which is only an overflow
+/// area without a WAL. After a restart the node calls [#restore] with the latest snapshot (a base
+/// and its deltas) and replays the log from there. A view becomes the base of the next delta only
+/// once the node reports it as stored, so a failed snapshot loses no changes. If [#restore] throws
+/// or the storage engine fails, the state is undefined and the member must stop.
 public final class KvStore implements StateMachine<LazyResult> {
     /// The highest cluster version that this build supports. Increment it for any change to
     /// commands or snapshots that older builds could not apply identically, and use the change only
@@ -85,21 +115,22 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// The revision of an empty store. The first write creates the next one.
     public static final long FIRST_REVISION = MvccStore.FIRST_REVISION;
 
-    /// The largest number of changes in one answer, so that other requests need not wait long.
+    /// Maximum number of changes in a key history response, which bounds the delay for other
+    /// requests.
     public static final int HISTORY_MAX = 1_000;
 
-    /// The most keys that the ends of leases delete with one command, so that others need not wait
-    /// long. Part of the format: must be the same on every member, forever.
+    /// Maximum number of keys that one command deletes when it revokes leases, which bounds the
+    /// delay for other requests. Part of the format: must never differ between members.
     public static final int REVOKE_KEYS_MAX = 10_000;
 
-    /// Part of the format: must be the same on every member, forever.
+    /// Part of the format: must never differ between members.
     private static final int SESSION_READ_WEIGHT = 8;
 
-    /// Change this number whenever the same state gets another digest.
+    /// Increment whenever the digest of an unchanged state changes.
     private static final int DIGEST_FORMAT = 6;
 
-    /// About what a pair takes in memory beside its key and value. Part of the format: must be the
-    /// same on every member, forever.
+    /// Approximate heap overhead per key-value. Part of the format: must never differ between
+    /// members.
     private static final long KEY_VALUE_BYTES = 130;
 
     private final MvccStore store;
@@ -117,17 +148,17 @@ public final class KvStore implements StateMachine<LazyResult> {
         this(SessionLimits.DEFAULT);
     }
 
-    /// @param sessionLimits must be the same on all members, forever
+    /// @param sessionLimits must be identical on all members and never change
     public KvStore(SessionLimits sessionLimits) {
         this(sessionLimits, REVOKE_KEYS_MAX);
     }
 
-    /// For tests: with another limit than [#REVOKE_KEYS_MAX].
+    /// For tests: overrides [#REVOKE_KEYS_MAX].
     public KvStore(SessionLimits sessionLimits, int revokeKeysMax) {
         this(sessionLimits, revokeKeysMax, new MemoryStore(), VERSION);
     }
 
-    /// Keeps the latest pairs in `latest`, which is empty and belongs to this store from now on.
+    /// Uses `latest` as the storage engine. It must be empty, and this store takes ownership of it.
     public KvStore(OrderedStore latest) {
         this(SessionLimits.DEFAULT, REVOKE_KEYS_MAX, latest, VERSION);
     }
@@ -148,8 +179,8 @@ public final class KvStore implements StateMachine<LazyResult> {
         this.leaseCommands = new LeaseCommands(store.leases(), store, revokeKeysMax);
     }
 
-    /// Applies a command that [CommandFormat] encoded. Invalid bytes change nothing, and the answer
-    /// says so.
+    /// Applies a command encoded by [CommandFormat]. A malformed command is rejected and changes
+    /// nothing.
     @Override
     public LazyResult apply(EntryId id, ByteBuffer command) {
 
@@ -162,7 +193,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         var wanted = known instanceof OnBehalfOf(_, var inner) ? inner : known;
         var principal = known instanceof OnBehalfOf(var named, _) ? named : Principal.ANONYMOUS;
         var problem = authorization().check(principal, wanted);
-        // These two are checked as they are carried out, so that nothing is done twice.
+        // Execute and ChangeAuth are validated during execution, to avoid doing the work twice.
         if (problem == null && !(wanted instanceof Execute || wanted instanceof ChangeAuth)) {
             problem = problem(principal, wanted);
         }
@@ -182,15 +213,16 @@ public final class KvStore implements StateMachine<LazyResult> {
                     case RenewLeases(var leases) -> leaseCommands.renew(leases);
                     case CheckpointLeases(var leases) -> leaseCommands.checkpoint(leases);
                     case ChangeAuth(var change) -> changeAuth(change);
-                    case OnBehalfOf _ -> throw new IllegalStateException("that is a problem");
+                    case OnBehalfOf _ ->
+                            throw new IllegalStateException("nested OnBehalfOf passed validation");
                 };
 
         compareWithQuota();
         return outcome;
     }
 
-    /// What the present state has against a command, or null. Changes nothing, and does not look at
-    /// permissions. A command that a session of `owner` answers has no problem.
+    /// Why the current state would reject a command, or null. Changes nothing and ignores
+    /// permissions. Returns null for a command that the principal's session would deduplicate.
     public @Nullable Problem problem(Principal principal, Command command) {
         return switch (command) {
             case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
@@ -216,8 +248,8 @@ public final class KvStore implements StateMachine<LazyResult> {
                 check.keysMax(command.operation(), newKeys), command.limits().transactionKeysMax());
     }
 
-    /// Like [#problem], for a transaction that looks at many keys, on a frozen view, for any
-    /// thread. Cheap until it is called. It assumes that all leases exist.
+    /// Like [#problem], for a transaction that visits many keys. The supplier does the work on a
+    /// point-in-time view, on any thread. It assumes that all leases exist.
     public Supplier<@Nullable Problem> deferredProblem(Execute command) {
         var check =
                 new WriteCheck(store.freeze(), _ -> true, command.limits(), readWeight(command));
@@ -228,7 +260,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
     }
 
-    /// Sessions belong to a user by name. All anonymous clients are one owner.
+    /// Sessions are scoped by user name. All anonymous clients share one owner.
     private static String sessionOwner(Principal principal) {
         return principal instanceof Principal.User(var name, _) ? name : "";
     }
@@ -251,7 +283,8 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new WriteExecution(store, command.limits(), readWeight(command));
     }
 
-    /// The answer in a session is part of the state, so every member makes it, and pays for it.
+    /// A session stores the response in the replicated state, so every member pays for computing
+    /// it.
     private static int readWeight(Execute command) {
         return command.sessionSerial() == null ? 1 : SESSION_READ_WEIGHT;
     }
@@ -278,13 +311,13 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new SettingResult(revision());
     }
 
-    /// @throws IllegalStateException if this program does not understand the version. Then it must
-    ///   not go on: it would do something else than the others
+    /// @throws IllegalStateException if this build does not support the version. The member must
+    ///   stop, or it would diverge from the others
     private KvResult raiseVersion(int raised) {
         if (raised > supportedVersion) {
             throw new IllegalStateException(
-                    ("the group uses version %d of commands, and this program understands version"
-                                    + " %d: install the version of Balsa that the others have")
+                    ("the cluster version is %d, but this member supports only version"
+                                    + " %d: upgrade Balsa on this member")
                             .formatted(raised, supportedVersion));
         }
         version = Math.max(version, raised);
@@ -312,7 +345,7 @@ public final class KvStore implements StateMachine<LazyResult> {
                         : AuthStateFormat.checksum(state);
     }
 
-    /// Cheap: the store copies shared parts only when it changes them.
+    /// Cheap: the store is copy-on-write.
     @Override
     public StateView view() {
         return new FullState(header(), store.freeze(), changes().freeze(), store.onView());
@@ -354,12 +387,12 @@ public final class KvStore implements StateMachine<LazyResult> {
         compareWithQuota();
     }
 
-    /// Everything but the sessions, as it is now, for any thread. Cheap.
+    /// A point-in-time view of everything except sessions. Cheap, and readable on any thread.
     public StoreContent content() {
         return new FrozenContent(store.freeze(), changes().freeze(), store.leases().all(), auth);
     }
 
-    /// Replaces everything by `content`. No session is known afterwards, and there is no quota.
+    /// Replaces the whole state with `content`, and clears the sessions and the quota.
     public void restore(StoreContent content) throws IOException {
         version = FIRST_VERSION;
         quota = 0;
@@ -375,8 +408,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         compareWithQuota();
     }
 
-    /// The digest of the latest pairs, the revisions, the leases, the users and the answers that
-    /// are kept for sessions.
+    /// The digest of the latest key-values, revisions, leases, users and stored session responses.
     @Override
     public StateDigest stateDigest() {
         var written = StateHash.mix(store.latest().digest(), revision());
@@ -387,11 +419,11 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 
-    /// Answers a query on the latest or an earlier state. If the answer takes long, the caller
-    /// creates it on another thread: see [LazyResult].
+    /// Executes a query at the latest or an earlier revision. An expensive result is deferred, for
+    /// the caller to compute on another thread; see [LazyResult].
     ///
-    /// @param query a range query, or a read-only transaction
-    /// @throws IllegalArgumentException if `query` could write; then it must go through the log
+    /// @param query a range query or a read-only transaction
+    /// @throws IllegalArgumentException if `query` may write, and so must go through the log
     public LazyResult read(Operation query, WorkLimits limits) {
         if (!query.isReadOnly()) {
             throw new IllegalArgumentException("a command that writes must go through the log");
@@ -407,35 +439,35 @@ public final class KvStore implements StateMachine<LazyResult> {
         return new LazyResult.Deferred(() -> QueryExecution.run(query, now, limits));
     }
 
-    /// The answer to a query on the present state, computed now.
+    /// Executes a query with the default limits and computes its result immediately.
     public KvResult read(Operation query) {
         return read(query, WorkLimits.DEFAULT).result();
     }
 
-    /// The latest key-values as they are now, for any thread. Cheap.
+    /// A point-in-time view of the latest key-values. Cheap, and readable on any thread.
     public OrderedKeyValues frozenKeyValues() {
         return store.freeze().latest();
     }
 
-    /// Passes the latest pairs of a range to `visitor` in order, for as long as it wants more.
+    /// Passes the latest key-values in a range to `visitor`, in key order, until it returns false.
     public void scan(KeyRange keys, OrderedKeyValues.Visitor visitor) {
         store.latest().scan(keys, visitor);
     }
 
-    /// The changes of a key since the last compaction, the latest first: the pair after each
-    /// change. A deletion has only the key and `modRevision`, and version 0.
+    /// The versions of a key since the last compaction, newest first. A deletion has only the key
+    /// and `modRevision`, and version 0.
     ///
-    /// @param changesMax the largest number of changes, at most [#HISTORY_MAX]
+    /// @param changesMax maximum number of changes, at most [#HISTORY_MAX]
     public KvResult history(Bytes key, int changesMax, WorkLimits limits) {
         return QueryExecution.history(store, key, changesMax, limits);
     }
 
-    /// The users and roles. Any thread may ask.
+    /// The users and roles. Thread-safe.
     public AuthState auth() {
         return auth;
     }
 
-    /// Who may do what, now.
+    /// Permission checks against the current state.
     public Authorization authorization() {
         return new Authorization(auth, store.leases()::nextKey);
     }
@@ -460,7 +492,7 @@ public final class KvStore implements StateMachine<LazyResult> {
         return store.leases().get(id);
     }
 
-    /// The next keys of a lease after a key, in order.
+    /// Up to `keysMax` keys of a lease that sort after `after`, in order.
     public List<Bytes> leaseKeys(long id, Bytes after, int keysMax) {
         return store.leases().keys(id, after, keysMax);
     }
@@ -470,81 +502,81 @@ public final class KvStore implements StateMachine<LazyResult> {
         return store.revision();
     }
 
-    /// The first revision that can be read.
+    /// The oldest readable revision.
     public long compactedRevision() {
         return store.compactedRevision();
     }
 
-    /// Frees some memory of compacted revisions, within microseconds. Returns false when there is
-    /// none left. Commands do this as well; this method is for times without commands.
+    /// Frees some compacted history, in microseconds. Returns false when none is left. Applying
+    /// commands does this too; call it while the store is idle.
     public boolean freeSome() {
         return store.freeSome();
     }
 
-    /// About how much memory a compaction can free.
+    /// Approximate heap size that a compaction could free.
     public long historyBytes() {
         return store.historyBytes();
     }
 
-    /// No pair that is not in the heap has more bytes. Any thread can ask.
+    /// An upper bound on the size of any key-value stored outside the heap. Thread-safe.
     public long largestKeyValueOnDisk() {
         return store.latest().largestKeyValueOnDisk();
     }
 
-    /// The changes of each revision. Any thread can read them.
+    /// The changes of each revision. Readable on any thread.
     public KeyChangeLog changes() {
         return store.changes();
     }
 
-    /// About how much memory the latest pairs take: equal on all members.
+    /// Approximate heap size of the latest key-values. Identical on all members.
     public long sizeBytes() {
         var latest = store.latest();
         return latest.bytes() + latest.size() * KEY_VALUE_BYTES;
     }
 
-    /// The most that [#sizeBytes] may be; 0 for no limit.
+    /// The limit on [#sizeBytes]; 0 for none.
     public long quota() {
         return quota;
     }
 
-    /// The version of commands and snapshots that all members understand; 0 until the leader has
-    /// raised it ([Command.RaiseVersion]).
+    /// The cluster version: the commands and snapshot formats that all members support. It starts
+    /// at [#FIRST_VERSION] and is raised by [Command.RaiseVersion].
     public int version() {
         return version;
     }
 
-    /// Does it refuse puts because somebody wanted that ([Command.RejectPuts])?
+    /// Whether an operator has raised the `NOSPACE` alarm ([Command.RejectPuts]).
     public boolean rejectsPuts() {
         return rejectsPuts;
     }
 
-    /// Has the store reached its quota, or does it refuse puts anyway? Then it refuses new leases,
-    /// puts, and transactions with a put ([Problem#STORE_FULL]) until keys are deleted. All members
-    /// decide the same, because the quota is in the log. Any thread can ask.
+    /// Whether the store has reached its quota or [#rejectsPuts]. If so, it rejects lease grants,
+    /// puts and transactions containing a put with [Problem#STORE_FULL], until keys are deleted or
+    /// the alarm is cleared. All members agree, because the quota is replicated. Thread-safe.
     public boolean isFull() {
         return isFull;
     }
 
-    /// How much the store contains.
+    /// The key count and size of the whole store.
     public Extent extent() {
         return new Extent(store.latest().size(), store.latest().bytes(), sizeBytes());
     }
 
-    /// How much the store contains in a range. Cheap, however much that is.
+    /// The key count and size of a range. Cheap regardless of its size.
     public Extent extent(KeyRange keys) {
         var count = store.latest().count(keys);
         var bytes = store.latest().bytes(keys);
         return new Extent(count, bytes, bytes + count * KEY_VALUE_BYTES);
     }
 
-    /// How much a store contains.
+    /// The key count and size of a store or a range.
     ///
     /// @param bytes of all keys and values
     /// @param sizeBytes see [KvStore#sizeBytes]
     public record Extent(long keys, long bytes, long sizeBytes) {}
 
-    /// A checksum of the whole state, sessions included. Equal on all members that have applied the
-    /// same log. It reads everything, so use it only in tests and checks.
+    /// A checksum of the whole state, including sessions. Identical on all members that have
+    /// applied the same log. It scans everything, so use it only in tests and consistency checks.
     public long digest() {
         var digest = StateChecksum.of(store);
         if (authDigest != 0) {

@@ -20,15 +20,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Checks commands and queries before they are carried out. A command with a problem never enters
-/// the log.
+/// Validates commands and queries up front. An invalid command never enters the log.
 ///
-/// Problems that depend on the store's content ([Problem#KEY_NOT_FOUND], revisions, sessions)
-/// appear when the command is applied, as [KvResult.Rejected].
+/// Errors that depend on the state ([Problem#KEY_NOT_FOUND], revisions, sessions) are detected at
+/// apply time and returned as [KvResult.Rejected].
 public record RequestValidation(KvLimits limits) {
     public static final RequestValidation DEFAULT = new RequestValidation(KvLimits.DEFAULT);
 
-    /// What is wrong with a command or its session, if anything.
+    /// Why a command or its session is invalid, if it is.
     public Optional<Problem> problem(Operation command, @Nullable SessionSerial sessionSerial) {
         var problem = CommandRules.problem(command, limits.operationsMax());
         if (problem == null && hasTooManyParts(command)) {
@@ -43,7 +42,7 @@ public record RequestValidation(KvLimits limits) {
         return Optional.ofNullable(problem);
     }
 
-    /// What is wrong with a query or a read-only transaction, if anything.
+    /// Why a query or read-only transaction is invalid, if it is.
     public Optional<Problem> problem(Operation query) {
         var problem = CommandRules.problem(query, limits.operationsMax());
         if (problem == null && hasTooManyParts(query)) {
@@ -55,7 +54,7 @@ public record RequestValidation(KvLimits limits) {
         return Optional.ofNullable(problem);
     }
 
-    /// Nested transactions may have many small branches, but not more than this in total.
+    /// Bounds the total size of nested transactions with many small branches.
     private boolean hasTooManyParts(Operation operation) {
         return CommandRules.parts(operation) > (long) Txn.DEPTH_MAX * limits.operationsMax();
     }

@@ -8,29 +8,29 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What a store holds at one moment, with its history. Backups are made of it and read as it.
+/// A point-in-time view of a store, including its history. Backups are written from it and read as
+/// it.
 ///
-/// The answers that are kept for sessions are no part of it.
+/// It does not include client sessions.
 public interface StoreContent {
     /// The revision of the latest write.
     long revision();
 
-    /// The first revision that can be read; negative if none was ever compacted.
+    /// The oldest readable revision; negative if the store was never compacted.
     long compactedRevision();
 
-    /// The leases, in the order of their ids.
+    /// The leases, ordered by id.
     List<Lease> leases() throws IOException;
 
     /// The users and roles.
     AuthState auth() throws IOException;
 
-    /// Passes the pairs at the compacted revision to `consumer`, in any order.
+    /// Passes the key-values at the compacted revision to `consumer`, in any order.
     void keyValues(Consumer<KeyValue> consumer) throws IOException;
 
-    /// Passes the pair after each later change to `consumer`, in the order of the changes. A
-    /// deleted key has version 0.
+    /// Passes the result of each later change to `consumer`, in order. A deleted key has version 0.
     void changes(Consumer<KeyValue> consumer) throws IOException;
 
-    /// Passes the pairs at a revision that can be read to `consumer`, in any order.
+    /// Passes the key-values at a readable revision to `consumer`, in any order.
     void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException;
 }

@@ -3,21 +3,21 @@ package io.balsa.kv.store.auth;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 
-/// A change of users and roles.
+/// A change to users, roles or authentication settings.
 public sealed interface AuthChange {
-    /// Begins to ask for permissions. Needs a user `root` with the role `root`.
+    /// Enables authentication. Requires a user `root` with the role `root`.
     ///
-    /// @param tokenKey a secret that signs tokens
+    /// @param tokenKey the secret that signs tokens
     record Enable(Bytes tokenKey) implements AuthChange {
-        /// Without the secret, so that it appears in no log.
+        /// Omits the secret, to keep it out of logs.
         @Override
         public String toString() {
             return "Enable";
         }
     }
 
-    /// Replaces the secret that signs tokens. Every token is invalid afterwards, also on streams
-    /// that are open.
+    /// Replaces the token signing key. This invalidates all tokens, including those of open
+    /// streams.
     record RotateTokenKey(Bytes tokenKey) implements AuthChange {
         @Override
         public String toString() {
@@ -25,7 +25,7 @@ public sealed interface AuthChange {
         }
     }
 
-    /// Sets the secret that signs tokens, unless there is one.
+    /// Sets the token signing key if there is none.
     record InitTokenKey(Bytes tokenKey) implements AuthChange {
         @Override
         public String toString() {
@@ -33,7 +33,7 @@ public sealed interface AuthChange {
         }
     }
 
-    /// Permits everything to everybody. Users and roles stay.
+    /// Disables authentication. Users and roles are retained.
     record Disable() implements AuthChange {}
 
     /// Adds a user.
@@ -48,7 +48,7 @@ public sealed interface AuthChange {
 
     record DeleteUser(String name) implements AuthChange {}
 
-    /// Makes the tokens of a user invalid, too.
+    /// Changes a user's password and invalidates their tokens.
     ///
     /// @param passwordHash empty for none
     record ChangePassword(String name, String passwordHash) implements AuthChange {
@@ -64,12 +64,12 @@ public sealed interface AuthChange {
 
     record AddRole(String name) implements AuthChange {}
 
-    /// Deletes a role, and takes it from all users.
+    /// Deletes a role and revokes it from all users.
     record DeleteRole(String name) implements AuthChange {}
 
-    /// Gives a role a permission. It replaces the one for the same keys.
+    /// Grants a permission to a role, replacing any permission for the same key range.
     record GrantPermission(String role, Permission permission) implements AuthChange {}
 
-    /// Takes the permission for exactly these keys from a role.
+    /// Revokes a role's permission for exactly this key range.
     record RevokePermission(String role, KeyRange keys) implements AuthChange {}
 }

@@ -23,9 +23,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Carries out one change of an [AuthState], by etcd's rules.
+/// Applies one change to an [AuthState], following etcd's rules.
 public final class AuthEdit {
-    /// The most users, the most roles, and the most permissions of a role. Part of the format.
+    /// Maximum number of users, of roles, and of permissions per role. Part of the format.
     public static final int ENTRIES_MAX = 10_000;
 
     private final SortedMap<String, User> users;
@@ -47,7 +47,7 @@ public final class AuthEdit {
         return new AuthState(isEnabled, revision, tokenKey, users, roles);
     }
 
-    /// Returns what speaks against the change, or null. Call it once.
+    /// Applies the change and returns null, or returns why it is rejected. Call at most once.
     public @Nullable Problem apply(AuthChange change) {
         return switch (change) {
             case Enable(var key) -> enable(key);
@@ -86,7 +86,7 @@ public final class AuthEdit {
         return null;
     }
 
-    /// The new password revisions void the principals that were authenticated with the old key.
+    /// Bumping the password revisions invalidates principals authenticated with the old key.
     private @Nullable Problem rotateTokenKey(Bytes key) {
         tokenKey = key;
         users.replaceAll(

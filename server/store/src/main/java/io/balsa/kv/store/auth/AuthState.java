@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// All users and roles at one moment.
+/// An immutable set of users and roles.
 public final class AuthState {
-    /// The user who cannot be deleted while permissions are asked for.
+    /// The user who cannot be deleted while authentication is enabled.
     public static final String ROOT = "root";
 
-    /// Without users. Nobody is asked for permissions.
+    /// No users, and authentication disabled.
     public static final AuthState EMPTY =
             new AuthState(false, 1, Bytes.EMPTY, new TreeMap<>(), new TreeMap<>());
 
@@ -32,7 +32,7 @@ public final class AuthState {
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
 
-    /// What users may do, from their first request on.
+    /// Each user's merged permissions, cached on first use.
     private final Map<String, PermittedKeys> permitted = new ConcurrentHashMap<>();
 
     private static final PermittedKeys NOTHING =
@@ -64,7 +64,7 @@ public final class AuthState {
         return new AuthState(isEnabled, revision, Bytes.EMPTY, usersByName, rolesByName);
     }
 
-    /// Do requests need permissions?
+    /// Whether authentication is enabled.
     public boolean isEnabled() {
         return isEnabled;
     }
@@ -80,17 +80,17 @@ public final class AuthState {
         return tokenKey;
     }
 
-    /// The users by their names.
+    /// The users, by name.
     public SortedMap<String, User> users() {
         return users;
     }
 
-    /// The roles by their names.
+    /// The roles, by name.
     public SortedMap<String, Role> roles() {
         return roles;
     }
 
-    /// Does the user still have the password with which the principal was authenticated?
+    /// Whether the principal authenticated with the user's current password.
     public boolean isCurrent(Principal.User principal) {
         if (principal.passwordRevision() == Principal.User.ANY_PASSWORD) {
             return true;
@@ -99,32 +99,32 @@ public final class AuthState {
         return user != null && user.passwordRevision() == principal.passwordRevision();
     }
 
-    /// May the user do everything?
+    /// Whether the user has the role `root`.
     public boolean isRoot(String user) {
         var known = users.get(user);
         return known != null && known.roles().contains(Role.ROOT);
     }
 
-    /// May the user read all of these keys?
+    /// Whether the user may read the whole range.
     public boolean mayRead(String user, KeyRange keys) {
         return isRoot(user) || permitted(user).read.contains(keys);
     }
 
-    /// May the user write all of these keys?
+    /// Whether the user may write the whole range.
     public boolean mayWrite(String user, KeyRange keys) {
         return isRoot(user) || permitted(user).write.contains(keys);
     }
 
-    /// The same for many keys.
+    /// Whether the user may read every key of a set.
     ///
-    /// @param next finds the first of them from a key on, or null
+    /// @param next returns the set's first key at or after the given one, or null
     public boolean mayReadAll(String user, Function<Bytes, @Nullable Bytes> next) {
         return isRoot(user) || permitted(user).read.containsAll(next);
     }
 
-    /// The same for many keys.
+    /// Whether the user may write every key of a set.
     ///
-    /// @param next finds the first of them from a key on, or null
+    /// @param next returns the set's first key at or after the given one, or null
     public boolean mayWriteAll(String user, Function<Bytes, @Nullable Bytes> next) {
         return isRoot(user) || permitted(user).write.containsAll(next);
     }

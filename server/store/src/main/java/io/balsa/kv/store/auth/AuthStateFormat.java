@@ -19,13 +19,13 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/// The bytes of an [AuthState] in a snapshot. Equal states have equal bytes.
+/// The encoding of an [AuthState] in a snapshot. Equal states have equal bytes.
 ///
 ///     isEnabled u8, revision u64, tokenKey
 ///     users u32, each: name, passwordHash, passwordRevision u64, roles u32, each: name
 ///     roles u32, each: name, permissions u32, each: access u8, key, end
 ///
-/// Texts, keys and the like have their length, u32, in front.
+/// Strings and keys are prefixed with their length (u32).
 public final class AuthStateFormat {
     private AuthStateFormat() {}
 
@@ -112,7 +112,7 @@ public final class AuthStateFormat {
     private static Access access(DataInputStream in) throws IOException {
         var number = in.readUnsignedByte();
         if (number >= Permission.KINDS.size()) {
-            throw new IOException("the snapshot holds a permission of an unknown kind");
+            throw new IOException("the snapshot contains an unknown permission type");
         }
         return Permission.KINDS.get(number);
     }
@@ -120,7 +120,7 @@ public final class AuthStateFormat {
     private static int count(DataInputStream in) throws IOException {
         var count = in.readInt();
         if (count < 0) {
-            throw new IOException("the snapshot holds a negative number of users or roles");
+            throw new IOException("the snapshot contains a negative number of users or roles");
         }
         return count;
     }
@@ -133,7 +133,7 @@ public final class AuthStateFormat {
         var length = count(in);
         var bytes = in.readNBytes(length);
         if (bytes.length < length) {
-            throw new EOFException("the snapshot ends within a user or a role");
+            throw new EOFException("the snapshot is truncated inside a user or role");
         }
         return Bytes.owning(bytes);
     }

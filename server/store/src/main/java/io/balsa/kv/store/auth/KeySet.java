@@ -11,18 +11,18 @@ import java.util.Comparator;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// The keys in any of some ranges.
+/// A union of key ranges.
 final class KeySet {
-    /// Ranges that do not touch, by their first keys.
+    /// Disjoint, non-adjacent ranges, by start key.
     private final TreeMap<Bytes, Span> spans = new TreeMap<>();
 
-    /// @param end the first key after it; null without an end
+    /// @param end exclusive; null if unbounded
     private record Span(Bytes start, @Nullable Bytes end) {
         static Span of(KeyRange keys) {
             if (keys.isUnbounded()) {
                 return new Span(keys.key(), null);
             }
-            // An empty range shows nothing, but asks for its first key.
+            // An empty range returns nothing, but still requires permission for its start key.
             return keys.isSingle() || keys.isEmpty()
                     ? new Span(keys.key(), successor(keys.key()))
                     : new Span(keys.key(), keys.end());
@@ -64,9 +64,9 @@ final class KeySet {
         return span != null && span.reaches(wanted.end);
     }
 
-    /// Does it contain all of some keys? Looks at few of them.
+    /// Whether it contains every key of a set. Visits only a few of them.
     ///
-    /// @param next finds the first of them from a key on, or null
+    /// @param next returns the set's first key at or after the given one, or null
     boolean containsAll(Function<Bytes, @Nullable Bytes> next) {
         var key = next.apply(Bytes.EMPTY);
         while (key != null) {

@@ -4,12 +4,12 @@ import io.balsa.kv.store.model.KeyRange;
 
 import java.util.List;
 
-/// What a role may do with some keys.
+/// A role's access to a key range.
 public record Permission(Access access, KeyRange keys) {
-    /// The kinds of access. The position in this list is the number of each, also in etcd's API.
+    /// The access types. A type's index in this list is its number, here and in etcd's API.
     public static final List<Access> KINDS = List.of(Access.READ, Access.WRITE, Access.READ_WRITE);
 
-    /// What can be permitted.
+    /// The type of access.
     public enum Access {
         READ,
         WRITE,

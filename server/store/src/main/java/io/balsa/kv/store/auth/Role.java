@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 
 /// A role.
 ///
-/// @param permissions at most one for the same keys, in the order of the keys
+/// @param permissions at most one per key range, in key order
 public record Role(String name, List<Permission> permissions) {
-    /// Users with this role may do everything. It need not exist.
+    /// The role that permits everything. It does not have to be created.
     public static final String ROOT = "root";
 
     private static final Comparator<Permission> BY_KEYS =
@@ -22,13 +22,13 @@ public record Role(String name, List<Permission> permissions) {
         permissions = permissions.stream().sorted(BY_KEYS).toList();
     }
 
-    /// The same role with a permission, which replaces that for the same keys.
+    /// A copy with the permission, replacing any for the same key range.
     Role with(Permission permission) {
         var others = without(permission.keys()).permissions.stream();
         return new Role(name, Stream.concat(others, Stream.of(permission)).toList());
     }
 
-    /// The same role without the permission for exactly these keys.
+    /// A copy without the permission for exactly this key range.
     Role without(KeyRange keys) {
         return new Role(
                 name, permissions.stream().filter(each -> !each.keys().equals(keys)).toList());

@@ -7,9 +7,9 @@ import java.util.TreeSet;
 /// A user.
 ///
 /// @param passwordHash empty for a user without a password, who needs a certificate
-/// @param passwordRevision the revision of the [AuthState] when the password was set. Tokens from
-///   before are invalid
-/// @param roles the names of the roles, in order
+/// @param passwordRevision the revision of the [AuthState] at which the password was set. Older
+///   tokens are invalid
+/// @param roles the role names, sorted
 public record User(String name, String passwordHash, long passwordRevision, Set<String> roles) {
     public User {
         roles = Collections.unmodifiableSet(new TreeSet<>(roles));
@@ -19,7 +19,7 @@ public record User(String name, String passwordHash, long passwordRevision, Set<
         return new User(name, passwordHash, passwordRevision, others);
     }
 
-    /// Without the hash, so that it appears in no log.
+    /// Omits the hash, to keep it out of logs.
     @Override
     public String toString() {
         return "user " + name + roles;

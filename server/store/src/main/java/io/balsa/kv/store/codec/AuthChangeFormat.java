@@ -17,8 +17,8 @@ import io.balsa.kv.store.auth.AuthChange.RotateTokenKey;
 import io.balsa.kv.store.auth.Permission;
 import io.balsa.kv.store.model.Bytes;
 
-/// The bytes of an [AuthChange] in the log: its number, and its fields in order. A permission is
-/// the number of its access, `key:bytes` and `end:bytes`.
+/// The encoding of an [AuthChange] in the log: its type number, then its fields in order. A
+/// permission is its access number, `key:bytes` and `end:bytes`.
 final class AuthChangeFormat {
     private static final int ENABLE = 1;
     private static final int DISABLE = 2;

@@ -102,7 +102,7 @@ public final class CommandFormat {
     static final int WITH_SEEN_REVISION = 2;
     static final int VALUE_TARGET = 15;
 
-    // The position in its list is the number of each constant.
+    // Each constant is encoded as its index in its list.
     static final List<Relation> RELATIONS =
             List.of(Relation.EQUAL, Relation.GREATER, Relation.LESS, Relation.NOT_EQUAL);
     static final List<Attribute> ATTRIBUTES =
@@ -124,18 +124,18 @@ public final class CommandFormat {
 
     private CommandFormat() {}
 
-    /// The bytes of a command, from position 0 to the limit.
+    /// Encodes a command with the default limits, from position 0 to the buffer's limit.
     public static ByteBuffer encode(Operation command, @Nullable SessionSerial sessionSerial) {
         return encode(command, sessionSerial, WorkLimits.DEFAULT);
     }
 
-    /// The bytes of a command, with its limits.
+    /// Encodes a command with its limits.
     public static ByteBuffer encode(
             Operation command, @Nullable SessionSerial sessionSerial, WorkLimits limits) {
         return encode(new Execute(command, sessionSerial, limits));
     }
 
-    /// The bytes of a command.
+    /// Encodes a command.
     public static ByteBuffer encode(Command command) {
         var writer = new CommandWriter.Counting();
         write(writer, command);
@@ -197,7 +197,8 @@ public final class CommandFormat {
                 writer.octet(CHANGE_AUTH);
                 AuthChangeFormat.write(writer, change);
             }
-            case OnBehalfOf _ -> throw new IllegalArgumentException("a command has one principal");
+            case OnBehalfOf _ ->
+                    throw new IllegalArgumentException("a command cannot have two principals");
             case Execute(var operation, var sessionSerial, var limits) ->
                     write(writer, operation, sessionSerial, limits);
         }
@@ -208,7 +209,7 @@ public final class CommandFormat {
         writer.number(number);
     }
 
-    /// The same command with a trace context.
+    /// A copy of the command with a trace context.
     public static ByteBuffer withTrace(ByteBuffer plain, TraceContext trace) {
         return ByteBuffer.allocate(plain.limit() + TRACE_BYTES)
                 .put(plain.get())
@@ -232,12 +233,12 @@ public final class CommandFormat {
         return new TraceContext(context.getLong(), context.getLong(), context.getLong());
     }
 
-    /// The bytes of a command without a session. It is applied each time it is sent.
+    /// Encodes a command without a session. It is applied every time it is sent.
     public static ByteBuffer encode(Operation command) {
         return encode(command, null);
     }
 
-    /// The number of bytes in the encoded form.
+    /// The encoded size in bytes.
     public static int size(Operation command, @Nullable SessionSerial sessionSerial) {
         var writer = new CommandWriter.Counting();
         write(writer, new Execute(command, sessionSerial, WorkLimits.DEFAULT));
@@ -272,14 +273,14 @@ public final class CommandFormat {
         body(writer, command);
     }
 
-    /// Only these commands carry limits.
+    /// Only potentially expensive commands carry limits.
     static boolean carriesLimits(Operation command) {
         return switch (command) {
             case Put _ -> false;
             case DeleteRange(var keys, var previous) -> previous && !keys.isSingle();
             case Txn _ -> true;
             case RangeQuery _ ->
-                    throw new IllegalArgumentException("a read has no place in the log");
+                    throw new IllegalArgumentException("a read cannot be written to the log");
         };
     }
 

@@ -35,7 +35,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what [CommandFormat] writes, and nothing else. It copies what it keeps.
+/// Decodes exactly what [CommandFormat] encodes. The result does not share the input buffer.
 public final class CommandReader {
     private final ByteBuffer source;
 
@@ -43,7 +43,7 @@ public final class CommandReader {
         this.source = source;
     }
 
-    /// Reads a whole command, to the end of `source`.
+    /// Decodes a command that occupies the rest of `source`.
     public static Command read(ByteBuffer source) throws MalformedCommandException {
         return new CommandReader(source).command();
     }
@@ -151,7 +151,7 @@ public final class CommandReader {
         return new WorkLimits(keys, responseBytes);
     }
 
-    /// The trace has no influence on what a command does.
+    /// The trace context does not affect the command.
     private void skipTrace() throws MalformedCommandException {
         require(source.remaining() >= CommandFormat.TRACE_BYTES);
         source.position(source.position() + CommandFormat.TRACE_BYTES);
@@ -255,8 +255,8 @@ public final class CommandReader {
         return Bytes.owning(copy);
     }
 
-    /// Reads a number of bytes, or of elements with at least one byte each. It cannot be larger
-    /// than the rest of the input.
+    /// Reads a count of bytes, or of elements of at least one byte, so it cannot exceed the
+    /// remaining input.
     private int length() throws MalformedCommandException {
         var length = number();
         require(length >= 0 && length <= source.remaining());

@@ -6,7 +6,8 @@ import io.balsa.kv.store.model.Bytes;
 
 import java.nio.ByteBuffer;
 
-/// Receives the parts of a command. So one description of the format can both measure and write it.
+/// A sink for the fields of a command, so that one definition of the format serves for both sizing
+/// and writing.
 sealed interface CommandWriter {
     void octet(int value);
 

@@ -2,7 +2,7 @@ package io.balsa.kv.store.codec;
 
 import io.balsa.kv.store.model.Problem;
 
-/// The bytes are not a command, or not one that this version knows.
+/// The bytes are not a command that this version can decode.
 public final class MalformedCommandException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -1,9 +1,9 @@
 package io.balsa.kv.store.codec;
 
-/// The trace to which a command belongs, and the parent span, as in [W3C Trace
-/// Context](https://www.w3.org/TR/trace-context/). It has no influence on what the command does.
+/// A command's trace and parent span, as in [W3C Trace
+/// Context](https://www.w3.org/TR/trace-context/). It does not affect the command.
 ///
 /// @param traceHigh the first 8 bytes of the trace id
-/// @param traceLow the other 8 bytes
+/// @param traceLow the last 8 bytes
 /// @param span the id of the parent span
 public record TraceContext(long traceHigh, long traceLow, long span) {}

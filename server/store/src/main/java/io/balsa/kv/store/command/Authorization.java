@@ -28,26 +28,26 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Decides whether a principal may do something, for every API. Each check returns the reason for
-/// the refusal, or null if the principal is permitted.
+/// The permission checks shared by all APIs. Each check returns the reason for the denial, or null
+/// if the principal is permitted.
 ///
-/// @param leases the keys of the leases, at the same revision as `state`
+/// @param leases the keys attached to leases, at the same revision as `state`
 public record Authorization(AuthState state, LeaseKeys leases) {
 
-    /// Finds keys of leases.
+    /// Looks up the keys attached to leases.
     @FunctionalInterface
     public interface LeaseKeys {
-        /// The first key of a lease from a key on, or null.
+        /// The lease's first key at or after `from`, or null.
         @Nullable Bytes next(long lease, Bytes from);
     }
 
-    /// Checks as if no lease had keys. Thread-safe. What it refuses is refused with the keys, too;
-    /// what it permits for a lease must be checked again by the store.
+    /// Checks as if no lease had keys. Thread-safe. Its denials are final, but the store must
+    /// recheck anything that it permits on a lease.
     public static Authorization ignoringLeases(AuthState state) {
         return new Authorization(state, (_, _) -> null);
     }
 
-    /// May the principal have a command applied?
+    /// Checks that the principal may issue a command.
     public @Nullable Problem check(Principal principal, Command command) {
         return switch (command) {
             case Execute(var operation, _, _) -> check(principal, operation);
@@ -60,38 +60,39 @@ public record Authorization(AuthState state, LeaseKeys leases) {
         };
     }
 
-    /// May the principal execute an operation, whichever branches it takes?
+    /// Checks that the principal may execute an operation, including all its branches.
     public @Nullable Problem check(Principal principal, Operation operation) {
         return unless(principal, user -> permits(user, operation));
     }
 
-    /// May the principal read or watch all of these keys?
+    /// Checks that the principal may read or watch the whole range.
     public @Nullable Problem checkRead(Principal principal, KeyRange keys) {
         return unless(principal, user -> state.mayRead(user, keys));
     }
 
-    /// May the principal revoke or renew a lease? That needs write access to all of its keys.
+    /// Checks that the principal may revoke or renew a lease, which requires write access to all
+    /// its keys.
     public @Nullable Problem checkLeaseChange(Principal principal, long lease) {
         return unless(principal, user -> state.mayWriteAll(user, keys(lease)));
     }
 
-    /// May the principal list the keys of a lease?
+    /// Checks that the principal may list the keys of a lease.
     public @Nullable Problem checkLeaseKeys(Principal principal, long lease) {
         return unless(principal, user -> state.mayReadAll(user, keys(lease)));
     }
 
-    /// May the principal do what every user may?
+    /// Checks that the principal is authenticated.
     public @Nullable Problem checkUser(Principal principal) {
         return unless(principal, _ -> true);
     }
 
-    /// May the principal do what needs the role `root`?
+    /// Checks that the principal has the role `root`.
     public @Nullable Problem checkRoot(Principal principal) {
         return unless(principal, _ -> false);
     }
 
-    /// Refuses a principal while authentication is enabled, unless it is a user who has the role
-    /// `root` or for whose name `isPermitted` holds.
+    /// While authentication is enabled, denies a principal unless it has the role `root` or its
+    /// name satisfies `isPermitted`.
     public @Nullable Problem unless(Principal principal, Predicate<String> isPermitted) {
         if (!state.isEnabled()) {
             return null;
@@ -129,8 +130,8 @@ public record Authorization(AuthState state, LeaseKeys leases) {
         return branch.stream().allMatch(each -> permits(user, each));
     }
 
-    /// A key that joins a lease ends with it. So nobody may add his own to the lease of others:
-    /// they could not end it any more.
+    /// Attaching a key requires write access to all keys of the lease. Otherwise a user could
+    /// attach a key to another user's lease and so prevent its owner from revoking it.
     private boolean permits(String user, Put put) {
         var key = KeyRange.of(put.key());
         var lease = put.lease();

@@ -10,48 +10,47 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// A command in the log, which every member carries out.
+/// A command in the Raft log, applied by every member.
 public sealed interface Command {
-    /// Carries out an operation that may write.
+    /// Executes an operation that may write.
     ///
-    /// @param sessionSerial makes it safe to send the command again; null without that
-    /// @param limits the largest cost
+    /// @param sessionSerial makes retries idempotent; null for no deduplication
+    /// @param limits bounds the cost of the operation
     record Execute(Operation operation, @Nullable SessionSerial sessionSerial, WorkLimits limits)
             implements Command {}
 
-    /// Makes `revision` the first one that can be read and whose changes are known.
+    /// Discards the history before `revision`, which becomes the oldest readable revision.
     record Compact(long revision) implements Command {}
 
-    /// Sets the quota of the store: see `KvStore.isFull`.
+    /// Sets the storage quota; see `KvStore.isFull`.
     ///
-    /// @param bytes 0 for none
+    /// @param bytes 0 for no quota
     record SetQuota(long bytes) implements Command {}
 
-    /// Makes the store refuse puts until this is taken back, as if it were full. Needs version 1 of
-    /// the group: see [RaiseVersion].
+    /// Raises or clears the manual `NOSPACE` alarm. While it is raised, the store rejects puts as
+    /// if it were full.
     record RejectPuts(boolean isRejecting) implements Command {}
 
-    /// From now on, the group uses commands and snapshots of this version (`KvStore.VERSION`). The
-    /// leader proposes it when all members understand the version. There is no way back.
+    /// Raises the cluster version, which enables that version's commands and snapshot formats (see
+    /// `KvStore.VERSION`). Proposed once all members support it. Irreversible.
     record RaiseVersion(int version) implements Command {}
 
     /// Creates a lease.
     record GrantLease(long id, long ttlMillis) implements Command {}
 
-    /// Ends a lease and deletes its keys, which is one revision. Of very many keys, only the first
-    /// ones are deleted, and the command must be repeated: see `KvStore.REVOKE_KEYS_MAX` and
-    /// `Lease.REVOKE_BYTES_MAX`.
+    /// Revokes a lease and deletes its keys in one revision. Beyond `KvStore.REVOKE_KEYS_MAX` or
+    /// `Lease.REVOKE_BYTES_MAX` only the first keys are deleted, and the command must be repeated.
     record RevokeLease(long id) implements Command {}
 
-    /// Gives leases their full time again.
+    /// Resets the leases' remaining time to their TTL.
     record RenewLeases(List<Long> ids) implements Command {
         public RenewLeases {
             ids = List.copyOf(ids);
         }
     }
 
-    /// Records how much time is left of leases, as the leader's clock says. A lease without any
-    /// time is revoked, also one that has ended before and still has keys.
+    /// Records the remaining TTL of leases by the leader's clock. A lease with no time left is
+    /// revoked; for a lease that is already revoked, its next keys are deleted.
     record CheckpointLeases(List<Remaining> leases) implements Command {
         public CheckpointLeases {
             leases = List.copyOf(leases);
@@ -61,15 +60,15 @@ public sealed interface Command {
     /// Changes users and roles.
     record ChangeAuth(AuthChange change) implements Command {}
 
-    /// A command on behalf of a principal, whose permission every member checks when it applies the
-    /// command. A command without this wrapper is anonymous.
+    /// A command issued by a principal, whose permissions every member checks at apply time. A
+    /// command without this wrapper is anonymous.
     ///
-    /// @param command any other
+    /// @param command any command except another `OnBehalfOf`
     record OnBehalfOf(Principal principal, Command command) implements Command {}
 
-    /// The remaining time of a lease.
+    /// The remaining TTL of a lease.
     ///
-    /// @param renewals of the lease at that time: if it was renewed since, this is outdated, and
-    ///   changes nothing
+    /// @param renewals the lease's renewal count at that time. If the lease has been renewed since,
+    ///   this record is stale and is ignored
     record Remaining(long id, long renewals, long millis) {}
 }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Rules for every command that do not depend on the store's content. They are checked before a
-/// command enters the log, and again by `KvStore`. A command that breaks them is never carried out.
+/// Validation rules that do not depend on the state. They are checked before a command is proposed
+/// and again when it is applied, so a command that violates them is never executed.
 public final class CommandRules {
     private CommandRules() {}
 
-    /// What is wrong with an operation, or null if nothing is.
+    /// Why an operation is invalid, or null.
     ///
-    /// @param operationsMax compares, and operations of each branch, of a transaction
+    /// @param operationsMax compares, and operations per branch, of a transaction
     public static @Nullable Problem problem(Operation operation, int operationsMax) {
         return switch (operation) {
             case Put put -> keyProblem(put.key());
@@ -43,7 +43,7 @@ public final class CommandRules {
                 : 1;
     }
 
-    /// What is wrong with a session's name or a command's serial, or null if nothing is.
+    /// Why a session name or serial is invalid, or null.
     public static @Nullable Problem problem(SessionSerial sessionSerial) {
         var size = sessionSerial.session().size();
         // The floor of a session must be able to rise above every serial.

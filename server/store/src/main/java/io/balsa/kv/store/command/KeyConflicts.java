@@ -17,9 +17,8 @@ final class KeyConflicts {
     private final TreeSet<Bytes> puts = new TreeSet<>();
     private final List<KeyRange> deletes = new ArrayList<>();
 
-    /// Can any path through `branch` put a key twice, or put and delete it? Two deletes do not
-    /// conflict. Neither do the two branches of one transaction, since only one of them is carried
-    /// out.
+    /// Whether any path through `branch` puts a key twice, or both puts and deletes it. Two deletes
+    /// do not conflict, nor do the two branches of one transaction, since only one is executed.
     static boolean conflicts(List<Operation> branch) {
         return !new KeyConflicts().addAll(branch);
     }

@@ -1,42 +1,43 @@
 package io.balsa.kv.store.lease;
 
-/// A lease: keys that were put with it are deleted when its time is over.
+/// A lease. The keys attached to it are deleted when it expires or is revoked.
 ///
 /// @param id chosen by the client or the server; never 0
-/// @param ttlMillis how long it lives after each renewal, in milliseconds
-/// @param remainingMillis how long it lives if it is not renewed any more, counted from the entry
-///   in the log that said so; 0 if it has ended, and some of its keys are still to be deleted
-/// @param renewals grows with each renewal, and is larger than that of any earlier lease with the
-///   same id
+/// @param ttlMillis the time to live after each renewal
+/// @param remainingMillis the time left without a further renewal, counted from the log entry that
+///   recorded it; 0 if the lease is revoked but some of its keys remain to be deleted
+/// @param renewals increases with each renewal, and exceeds that of any earlier lease with the same
+///   id
 public record Lease(long id, long ttlMillis, long remainingMillis, long renewals) {
-    /// The ends of leases delete no further key with one command once they have deleted so many
-    /// bytes. These stay in the heap until they are compacted. Part of the format: must be the same
-    /// on every member, forever.
+    /// A command that revokes leases stops once it has deleted this many bytes, because deleted
+    /// values stay on the heap until compaction. Part of the format: must never differ between
+    /// members.
     public static final long REVOKE_BYTES_MAX = 16 << 20;
 
     /// A new lease.
     ///
-    /// @param index of the entry in the log that grants it
+    /// @param index of the log entry that grants it
     static Lease granted(long id, long ttlMillis, long index) {
         return new Lease(id, ttlMillis, ttlMillis, index);
     }
 
-    /// Has it ended? It then exists until all of its keys are deleted, and cannot be used any more.
+    /// Whether the lease has expired or been revoked. It is then unusable, but exists until all its
+    /// keys are deleted.
     public boolean isRevoked() {
         return remainingMillis == 0;
     }
 
-    /// The same after its end.
+    /// A copy marked as revoked.
     public Lease revoked() {
         return withRemaining(0);
     }
 
-    /// The same with all its time.
+    /// A copy with its full TTL.
     public Lease renewed() {
         return new Lease(id, ttlMillis, ttlMillis, renewals + 1);
     }
 
-    /// The same with less time.
+    /// A copy with the given remaining time.
     public Lease withRemaining(long remainingMillis) {
         return new Lease(id, ttlMillis, remainingMillis, renewals);
     }

@@ -17,46 +17,45 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/// Knows when each lease ends, by the clock of one member. The store itself knows no time.
+/// Tracks lease deadlines on one member's clock. The store itself has no notion of time.
 ///
-/// Every member hears of each grant and renewal when it applies it, which is never earlier than the
-/// client asked for it. So a new leader knows the times, and lets no lease end too early. The
-/// leader must ask for [#due] several times a second, and put the result into the log.
+/// Every member sees a grant or renewal when it applies it, which is never before the client
+/// requested it. A new leader therefore knows all deadlines and expires no lease early. The leader
+/// must poll [#due] several times per second and propose the result.
 ///
-/// Any thread can use it.
+/// Thread-safe.
 public final class LeaseClock implements LeaseListener {
-    /// How long to wait before a lease whose time is over is due again.
+    /// Delay before an expired lease is reported again.
     private static final long RETRY_MILLIS = 2_000;
 
-    /// How often the remaining time of leases is recorded that live longer than that. Otherwise a
-    /// restart of all members would renew them.
+    /// Interval between checkpoints of the remaining TTL of longer-lived leases. Without them, a
+    /// restart of the whole cluster would renew these leases.
     private static final long CHECKPOINT_MILLIS = 300_000;
 
-    /// No lease ends in this time after an election, or in half of its own if that is shorter:
-    /// clients could not renew while there was no leader. Those that renew three times in each TTL
-    /// have tried again by then.
+    /// Grace period after an election in which no lease expires, capped at half the TTL: clients
+    /// could not renew without a leader. A client that renews three times per TTL has retried by
+    /// then.
     private static final long NEW_LEADER_GRACE_MILLIS = 5_000;
 
     private static final int STALE_CHECKS_MAX = 1_000;
 
     private final LongSupplier clock;
 
-    /// Can be read without a lock, so that long lists of leases delay nobody. A snapshot replaces
-    /// it.
+    /// Readable without locking, so that listing many leases blocks no one. Replaced on restore.
     private volatile Map<Long, Expiry> leases = new ConcurrentHashMap<>();
 
-    /// When to look at a lease again. A renewal changes nothing here, so it is cheap.
+    /// When to check each lease next. Renewals do not touch this queue, which keeps them cheap.
     private final PriorityQueue<Check> checks =
             new PriorityQueue<>(Comparator.comparingLong(Check::at));
 
-    /// Times that are not recorded yet.
+    /// Checkpoints that have not been proposed yet.
     private final Queue<Remaining> checkpoint = new ArrayDeque<>();
 
     private long term = -1;
     private long leaderSince;
     private long checkpointAt;
 
-    /// @param at when to look; outdated if it is not the lease's [Expiry#checkAt]
+    /// @param at when to check; stale unless it equals the lease's [Expiry#checkAt]
     private record Check(long at, long id) {}
 
     private static final class Expiry {
@@ -97,7 +96,7 @@ public final class LeaseClock implements LeaseListener {
             checkAt(expiry, deadline);
             return;
         }
-        // A recorded time says how much was left when it was proposed, which was earlier.
+        // A checkpoint holds the time left when it was proposed, so it can only shorten the lease.
         var isRenewed = lease.renewals() != expiry.lease.renewals();
         expiry.deadline = isRenewed ? deadline : Math.min(expiry.deadline, deadline);
         expiry.lease = lease;
@@ -114,23 +113,23 @@ public final class LeaseClock implements LeaseListener {
     private void checkAt(Expiry expiry, long at) {
         expiry.checkAt = at;
         checks.add(new Check(at, expiry.lease.id()));
-        // Only the leader works them off, and many leases end before their time.
+        // Only the leader drains the queue, and many leases are revoked before they expire.
         if (checks.size() > 2 * leases.size() + STALE_CHECKS_MAX) {
             checks.removeIf(check -> expiryOf(check) == null);
         }
     }
 
-    /// The lease to look at; null if the look is outdated.
+    /// The lease to check; null if the check is stale.
     private @Nullable Expiry expiryOf(Check check) {
         var expiry = leases.get(check.id());
         return expiry != null && expiry.checkAt == check.at() ? expiry : null;
     }
 
-    /// What the leader has to record now, with [CheckpointLeases]: leases whose time is over, and
-    /// now and then how much time long ones have left. Empty if there is nothing.
+    /// What the leader must propose now with [CheckpointLeases]: expired leases, and periodically
+    /// the remaining TTL of long-lived ones. May be empty.
     ///
-    /// @param term in which this member leads
-    /// @param max the largest number of leases
+    /// @param term the term in which this member is the leader
+    /// @param max maximum number of leases
     public synchronized List<Remaining> due(long term, int max) {
         var now = clock.getAsLong();
         if (term != this.term) {
@@ -169,7 +168,7 @@ public final class LeaseClock implements LeaseListener {
         return expired;
     }
 
-    /// Finds the leases of which the store believes that they have much more time than they have.
+    /// Queues the leases whose recorded remaining time is far above the actual one.
     private void queueCheckpoints(long now) {
         for (var expiry : leases.values()) {
             var lease = expiry.lease;
@@ -185,12 +184,12 @@ public final class LeaseClock implements LeaseListener {
         return leases.size();
     }
 
-    /// Is there such a lease?
+    /// Whether the lease exists.
     public boolean contains(long id) {
         return leases.containsKey(id);
     }
 
-    /// The milliseconds that a lease has left, 0 if its time is over; empty if there is none.
+    /// The remaining TTL of a lease, 0 if it has expired; empty if there is no such lease.
     public OptionalLong remainingMillis(long id) {
         var expiry = leases.get(id);
         return expiry == null
@@ -198,7 +197,7 @@ public final class LeaseClock implements LeaseListener {
                 : OptionalLong.of(Math.max(0, expiry.deadline - clock.getAsLong()));
     }
 
-    /// The ids of all leases, the first to end first. Takes long if there are many.
+    /// The ids of all leases, earliest deadline first. Slow if there are many.
     public List<Long> ids() {
         return leases.values().stream()
                 .filter(expiry -> !expiry.lease.isRevoked())

@@ -10,7 +10,7 @@ import io.balsa.kv.store.model.KvResult.LeaseResult;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out the commands for leases that have no `KvStore.problem`.
+/// Applies lease commands that have passed validation.
 public final class LeaseCommands {
     private final LeaseTable leases;
     private final Keys store;
@@ -48,7 +48,7 @@ public final class LeaseCommands {
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
-    /// The ends of leases in one command, which share its limits.
+    /// The revocations of one command, which share its limits.
     private final class Revocation {
         private int keysLeft = revokeKeysMax;
         private long bytesLeft = Lease.REVOKE_BYTES_MAX;

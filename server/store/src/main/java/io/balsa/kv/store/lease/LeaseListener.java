@@ -2,7 +2,7 @@ package io.balsa.kv.store.lease;
 
 import java.util.Collection;
 
-/// Is told of changes to leases, on the thread that applies commands. So it must be quick.
+/// Notified of lease changes on the apply thread. It must not block.
 public interface LeaseListener {
     LeaseListener NONE =
             new LeaseListener() {
@@ -16,12 +16,12 @@ public interface LeaseListener {
                 public void onRemoved(long id) {}
             };
 
-    /// These are all leases now.
+    /// The leases were replaced by these.
     void onRestored(Collection<Lease> leases);
 
     /// A lease was granted or renewed, or its remaining time was recorded.
     void onUpdated(Lease lease);
 
-    /// A lease was revoked, or its time was over.
+    /// A lease was removed after it expired or was revoked.
     void onRemoved(long id);
 }

@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// All leases, each with its keys.
+/// All leases and their attached keys.
 ///
-/// It knows no clock. Which time is over is decided outside, and enters the log. Not thread-safe.
+/// It has no clock: the leader detects expiry and proposes it through the log. Not thread-safe.
 public final class LeaseTable {
     private final SortedMap<Long, Entry> entries = new TreeMap<>();
     private LeaseListener listener = LeaseListener.NONE;
@@ -34,7 +34,7 @@ public final class LeaseTable {
     private static final NavigableSet<Bytes> NO_KEYS =
             Collections.unmodifiableNavigableSet(new TreeSet<>());
 
-    /// Tells `listener` of all present leases, and of all changes from now on.
+    /// Reports all current leases to `listener`, and every later change.
     public void listen(LeaseListener listener) {
         this.listener = listener;
         listener.onRestored(all());
@@ -45,12 +45,12 @@ public final class LeaseTable {
         return entry == null ? null : entry.lease;
     }
 
-    /// All leases, in the order of their ids.
+    /// All leases, ordered by id.
     public List<Lease> all() {
         return entries.values().stream().map(entry -> entry.lease).toList();
     }
 
-    /// The next keys of a lease after a key, in order.
+    /// Up to `keysMax` keys of a lease that sort after `after`, in order.
     public List<Bytes> keys(long id, Bytes after, int keysMax) {
         var entry = entries.get(id);
         return entry == null
@@ -58,7 +58,7 @@ public final class LeaseTable {
                 : entry.keys.tailSet(after, false).stream().limit(keysMax).toList();
     }
 
-    /// The first key of a lease from a key on, or null.
+    /// The lease's first key at or after `from`, or null.
     public @Nullable Bytes nextKey(long id, Bytes from) {
         var entry = entries.get(id);
         return entry == null ? null : entry.keys.ceiling(from);
@@ -77,7 +77,7 @@ public final class LeaseTable {
         listener.onUpdated(lease);
     }
 
-    /// Removes a lease, whose keys must be gone.
+    /// Removes a lease whose keys have been deleted.
     void remove(long id) {
         var entry = entries.remove(id);
         if (entry != null) {
@@ -86,7 +86,7 @@ public final class LeaseTable {
         }
     }
 
-    /// Moves a key from one lease to another. 0 stands for none.
+    /// Moves a key from one lease to another. 0 means no lease.
     public void move(Bytes key, long from, long to) {
         var left = entries.get(from);
         if (left != null && !left.keys.isEmpty()) {
@@ -101,7 +101,7 @@ public final class LeaseTable {
         }
     }
 
-    /// Removes all leases, and tells nobody.
+    /// Removes all leases without notifying the listener.
     public void clear() {
         entries.clear();
         digest = 0;
@@ -117,7 +117,7 @@ public final class LeaseTable {
         listener.onRestored(leases);
     }
 
-    /// A digest of all leases without their keys. Costs nothing.
+    /// A digest of all leases, without their keys. O(1).
     public long digest() {
         return digest;
     }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.zip.Checksum;
 
-/// An immutable string of bytes, ordered as unsigned bytes from left to right.
+/// An immutable byte string, ordered lexicographically as unsigned bytes.
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
@@ -19,16 +19,16 @@ public final class Bytes implements Comparable<Bytes> {
         this.bytes = bytes;
     }
 
-    /// The UTF-8 form of `text`.
+    /// The UTF-8 encoding of `text`.
     ///
-    /// @throws IllegalArgumentException when `text` contains half of a surrogate pair, which UTF-8
-    ///   cannot express
+    /// @throws IllegalArgumentException if `text` contains an unpaired surrogate, which UTF-8
+    ///   cannot encode
     public static Bytes of(String text) {
         for (var i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) {
                     throw new IllegalArgumentException(
-                            "no text: half of a surrogate pair at character " + (i + 1));
+                            "invalid text: unpaired surrogate at character " + (i + 1));
                 }
                 i++;
             }
@@ -47,7 +47,7 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(copy);
     }
 
-    /// Takes over `bytes` without a copy. The caller must not change the array afterwards.
+    /// Takes ownership of `bytes` without copying. The caller must not modify the array afterwards.
     public static Bytes owning(byte[] bytes) {
         return new Bytes(bytes);
     }
@@ -70,7 +70,7 @@ public final class Bytes implements Comparable<Bytes> {
         return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
     }
 
-    /// The array itself. Nobody may change it.
+    /// The backing array. The caller must not modify it.
     public byte[] array() {
         return bytes;
     }
@@ -90,7 +90,7 @@ public final class Bytes implements Comparable<Bytes> {
         target.put(bytes);
     }
 
-    /// Are the bytes valid UTF-8 text?
+    /// Whether the bytes are valid UTF-8.
     public boolean isText() {
         for (var each : bytes) {
             if (each < 0) {
@@ -100,18 +100,18 @@ public final class Bytes implements Comparable<Bytes> {
         return true;
     }
 
-    /// The bytes as UTF-8.
+    /// The bytes decoded as UTF-8.
     ///
-    /// @throws IllegalStateException when they are not valid UTF-8: ask [#isText] first
+    /// @throws IllegalStateException if they are not valid UTF-8; check [#isText] first
     public String text() {
         var text = new String(bytes, UTF_8);
         if (!roundTrips(text)) {
-            throw new IllegalStateException("%d bytes that are no UTF-8".formatted(bytes.length));
+            throw new IllegalStateException("%d bytes are not valid UTF-8".formatted(bytes.length));
         }
         return text;
     }
 
-    /// Invalid UTF-8 would have become replacement characters.
+    /// Decoding turns invalid UTF-8 into replacement characters.
     private boolean roundTrips(String text) {
         return text.indexOf(REPLACEMENT) < 0 || Arrays.equals(text.getBytes(UTF_8), bytes);
     }
@@ -131,7 +131,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(bytes);
     }
 
-    /// For people: quoted text if it is printable ASCII, otherwise hexadecimal digits.
+    /// For display: quoted text if printable ASCII, otherwise hexadecimal.
     @Override
     public String toString() {
         for (var each : bytes) {

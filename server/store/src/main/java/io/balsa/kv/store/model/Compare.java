@@ -1,11 +1,11 @@
 package io.balsa.kv.store.model;
 
-/// A condition on one key, or on every key of a range. A missing key is compared as a pair whose
-/// numbers are all 0.
+/// A condition on one key, or on every key in a range. For a missing key, all numeric attributes
+/// are 0.
 public sealed interface Compare {
     KeyRange keys();
 
-    /// True if the key's number has this `relation` to `operand`.
+    /// True if the key's `attribute` has this `relation` to `operand`.
     record OfNumber(KeyRange keys, Attribute attribute, Relation relation, long operand)
             implements Compare {}
 
@@ -28,7 +28,7 @@ public sealed interface Compare {
         return new OfValue(KeyRange.of(key), Relation.EQUAL, value);
     }
 
-    /// The numbers of a pair.
+    /// The numeric attributes of a key.
     enum Attribute {
         VERSION,
         CREATE_REVISION,
@@ -37,15 +37,14 @@ public sealed interface Compare {
         LEASE
     }
 
-    /// How the found value must compare with the wanted one.
+    /// How the actual value must compare with the operand.
     enum Relation {
         EQUAL,
         GREATER,
         LESS,
         NOT_EQUAL;
 
-        /// Is the relation true for this result of a comparator, called with the found and the
-        /// wanted value?
+        /// Whether the relation holds for the result of `compare(actual, operand)`.
         public boolean holds(int comparison) {
             return switch (this) {
                 case EQUAL -> comparison == 0;

@@ -2,11 +2,11 @@ package io.balsa.kv.store.model;
 
 import java.util.Arrays;
 
-/// One key, or the keys between two, in etcd's notation.
+/// A single key or a half-open key range, in etcd's notation.
 ///
 /// @param key the first key
-/// @param end the first key after the range. Empty means `key` alone; a single zero byte means all
-///   keys from `key` on. If `end` is not after `key`, the range is empty.
+/// @param end the exclusive end. Empty means `key` alone; a single zero byte means all keys from
+///   `key` on. If `end` is not after `key`, the range is empty.
 public record KeyRange(Bytes key, Bytes end) {
     private static final Bytes UNBOUNDED = Bytes.owning(new byte[1]);
 
@@ -41,12 +41,12 @@ public record KeyRange(Bytes key, Bytes end) {
         return end.isEmpty();
     }
 
-    /// Does the range have no end?
+    /// Whether the range has no upper bound.
     public boolean isUnbounded() {
         return end.size() == 1 && end.at(0) == 0;
     }
 
-    /// Can no key be in it?
+    /// Whether the range cannot contain any key.
     public boolean isEmpty() {
         return !isSingle() && !isUnbounded() && end.compareTo(key) <= 0;
     }

@@ -1,15 +1,14 @@
 package io.balsa.kv.store.model;
 
-/// The largest commands that a member accepts into the log. Members may have different limits,
-/// because entries in the log are applied whatever their size.
+/// Size limits for the commands that a member proposes. They may differ between members, because
+/// committed entries are applied regardless of size.
 ///
 /// @param requestBytesMax bytes of the encoded command
 /// @param keyBytesMax bytes of each key and range end
 /// @param valueBytesMax bytes of each value
-/// @param operationsMax compares, and operations of each branch, of a transaction. Nested
-///   transactions share what is left; all compares and operations together may be eight times as
-///   many
-/// @param work how much work one command may cause
+/// @param operationsMax compares, and operations per branch, of a transaction. Nested transactions
+///   share the remainder; the total of all compares and operations may be eight times this limit
+/// @param work bounds the cost of one command
 public record KvLimits(
         int requestBytesMax,
         int keyBytesMax,

@@ -14,34 +14,33 @@ public sealed interface KvResult extends LazyResult {
         return this;
     }
 
-    /// A key was set.
+    /// A key was put.
     ///
-    /// @param previous the old pair, if it was asked for and existed
+    /// @param previous the previous key-value, if requested and present
     record PutResult(long revision, @Nullable KeyValue previous) implements KvResult {}
 
     /// `deleted` keys were deleted.
     ///
-    /// @param previous the deleted pairs in key order, if asked for
+    /// @param previous the deleted key-values in key order, if requested
     record DeleteResult(long revision, long deleted, List<KeyValue> previous) implements KvResult {
         public DeleteResult {
             previous = List.copyOf(previous);
         }
     }
 
-    /// A command changed or renewed leases.
+    /// The result of a lease command.
     ///
-    /// @param ttlMillis for each lease of the command its TTL in milliseconds, or 0 if there is no
-    ///   such lease any more
+    /// @param ttlMillis the TTL of each lease in the command, or 0 if the lease no longer exists
     record LeaseResult(long revision, List<Long> ttlMillis) implements KvResult {
         public LeaseResult {
             ttlMillis = List.copyOf(ttlMillis);
         }
     }
 
-    /// The pairs of a range.
+    /// The key-values in a range.
     ///
-    /// @param more are there more pairs than the limit allowed?
-    /// @param count all keys in the range, without limit and filters
+    /// @param more whether the limit truncated the result
+    /// @param count the number of keys in the range, ignoring limit and filters
     record RangeResult(long revision, List<KeyValue> keyValues, boolean more, long count)
             implements KvResult {
         public RangeResult {
@@ -49,17 +48,17 @@ public sealed interface KvResult extends LazyResult {
         }
     }
 
-    /// A transaction was carried out.
+    /// A transaction was executed.
     ///
-    /// @param succeeded were all compares true?
-    /// @param results one for each operation of that branch, in order
+    /// @param succeeded whether all compares were true
+    /// @param results one per operation of the executed branch, in order
     record TxnResult(long revision, boolean succeeded, List<KvResult> results) implements KvResult {
         public TxnResult {
             results = List.copyOf(results);
         }
     }
 
-    /// The revisions before this one were removed.
+    /// The history was compacted.
     record CompactResult(long revision) implements KvResult {}
 
     /// Users or roles were changed.
@@ -68,6 +67,6 @@ public sealed interface KvResult extends LazyResult {
     /// A setting of the store was changed, such as its quota.
     record SettingResult(long revision) implements KvResult {}
 
-    /// The command was refused, and nothing changed.
+    /// The command was rejected and changed nothing.
     record Rejected(long revision, Problem problem) implements KvResult {}
 }

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The result of a command or query, or everything that is needed to compute it.
+/// The result of a command or query, or a computation that produces it.
 ///
-/// Long answers are computed by the caller who wants them, on a thread where nobody else waits.
-/// Members without such a caller never compute them.
+/// The caller computes an expensive result off the apply thread. Members with no waiting caller
+/// never compute it.
 public sealed interface LazyResult permits KvResult, LazyResult.Deferred {
-    /// The result, which is computed now if necessary. Can be called on any thread.
+    /// The result, computed now if necessary. May be called on any thread.
     KvResult result();
 
-    /// A result that takes long to compute. It shows the store as it was when the request came, and
-    /// keeps that state in memory.
+    /// A result that is expensive to compute. It reflects the store at the time of the request, and
+    /// pins that state in memory.
     record Deferred(Supplier<KvResult> computation) implements LazyResult {
         @Override
         public KvResult result() {

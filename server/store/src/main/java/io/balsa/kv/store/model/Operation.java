@@ -4,33 +4,33 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What a client can do with the pairs of the store. Each operation is atomic and creates at most
-/// one revision.
+/// A client's operation on the key space. Each operation is atomic and creates at most one
+/// revision.
 public sealed interface Operation
         permits Operation.Put, Operation.DeleteRange, Operation.Txn, RangeQuery {
-    /// Does it never change the store, whatever the store contains?
+    /// Whether it can never change the store, regardless of the state.
     boolean isReadOnly();
 
-    /// Could it put a key, whatever the store contains?
+    /// Whether any of its branches contains a put.
     default boolean mayPut() {
         return false;
     }
 
-    /// Sets a key.
+    /// Puts a key.
     ///
-    /// @param value null keeps the present value; without such a key, that is
-    ///   [Problem#KEY_NOT_FOUND]
-    /// @param lease the lease that the key shall belong to, 0 for none; null keeps the present one,
-    ///   which is [Problem#KEY_NOT_FOUND] without such a key
-    /// @param previous whether to answer with the pair that is overwritten
+    /// @param value null keeps the current value, or fails with [Problem#KEY_NOT_FOUND] if the key
+    ///   does not exist
+    /// @param lease the lease to attach, 0 for none; null keeps the current lease, or fails with
+    ///   [Problem#KEY_NOT_FOUND] if the key does not exist
+    /// @param previous whether to return the previous key-value
     record Put(Bytes key, @Nullable Bytes value, @Nullable Long lease, boolean previous)
             implements Operation {
-        /// Sets a key that belongs to no lease.
+        /// Puts a key without a lease.
         public Put(Bytes key, @Nullable Bytes value, boolean previous) {
             this(key, value, 0L, previous);
         }
 
-        /// Does the key have to exist?
+        /// Whether the key must already exist.
         public boolean requiresKey() {
             return value == null || lease == null;
         }
@@ -48,7 +48,7 @@ public sealed interface Operation
 
     /// Deletes all keys in a range. If there are none, the revision does not change.
     ///
-    /// @param previous whether to answer with the deleted pairs
+    /// @param previous whether to return the deleted key-values
     record DeleteRange(KeyRange keys, boolean previous) implements Operation {
         @Override
         public boolean isReadOnly() {
@@ -56,12 +56,11 @@ public sealed interface Operation
         }
     }
 
-    /// Carries out `success` if all of `compares` are true, otherwise `failure`. Operations run in
-    /// order, and each sees what those before it wrote. A compare-and-set is one compare and one
-    /// put.
+    /// Executes `success` if all `compares` are true, otherwise `failure`. Operations run in order,
+    /// and each sees the writes before it. A compare-and-set is one compare and one put.
     ///
-    /// All branches, also those of nested transactions, are chosen before anything is written. A
-    /// branch must not put a key twice, nor put and delete it ([Problem#DUPLICATE_KEY]).
+    /// All branches, including those of nested transactions, are chosen before anything is written.
+    /// A branch must not put a key twice, or both put and delete it ([Problem#DUPLICATE_KEY]).
     record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure)
             implements Operation {
         /// Maximum nesting depth, including the outermost transaction. Part of the format.
@@ -73,8 +72,8 @@ public sealed interface Operation
             failure = List.copyOf(failure);
         }
 
-        /// Sets `key` to `value` if all of `compares` are true; otherwise answers with the key's
-        /// pair.
+        /// Sets `key` to `value` if all `compares` are true; otherwise returns the current
+        /// key-value.
         public static Txn compareAndSet(List<Compare> compares, Bytes key, Bytes value) {
             return new Txn(
                     compares,

@@ -1,6 +1,6 @@
 package io.balsa.kv.store.model;
 
-/// Why a command or query was refused. Nothing has changed then.
+/// Why a command or query was rejected. A rejected command changes nothing.
 public enum Problem {
     KEY_NOT_PROVIDED(Category.INVALID, "key is not provided"),
     /// A put that keeps the value, for a key that does not exist.
@@ -12,11 +12,10 @@ public enum Problem {
     /// More than [WorkLimits#transactionKeysMax].
     TOO_MANY_KEYS(
             Category.INVALID,
-            "transaction looks at too many keys: give it smaller ranges, or read outside of it"),
+            "transaction visits too many keys: use smaller ranges, or read"
+                    + " outside the transaction"),
     /// More than [WorkLimits#responseBytesMax].
-    RESPONSE_TOO_LARGE(
-            Category.INVALID,
-            "answer is too large: ask for less at a time, with a limit or a smaller range"),
+    RESPONSE_TOO_LARGE(Category.INVALID, "response is too large: use a limit or a smaller range"),
     /// See `KvStore.isFull`.
     STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
     DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),
@@ -27,7 +26,7 @@ public enum Problem {
     FUTURE_REVISION(Category.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
     COMPACTED(Category.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
     /// Nested more than [Operation.Txn#DEPTH_MAX] deep.
-    TOO_DEEP(Category.INVALID, "transactions are nested too deep"),
+    TOO_DEEP(Category.INVALID, "transactions are nested too deeply"),
     USER_EMPTY(Category.UNAUTHENTICATED, "user name is empty"),
     USER_EXISTS(Category.CONFLICT, "user name already exists"),
     USER_NOT_FOUND(Category.CONFLICT, "user name not found"),
@@ -38,33 +37,33 @@ public enum Problem {
     PERMISSION_NOT_GRANTED(Category.CONFLICT, "permission is not granted to the role"),
     ROOT_USER_MISSING(Category.CONFLICT, "root user does not exist"),
     ROOT_ROLE_MISSING(Category.CONFLICT, "root user does not have root role"),
-    /// The user or role is needed while permissions are asked for, or a permission is for no key.
+    /// The user or role is required while authentication is enabled, or a permission has an empty
+    /// range.
     INVALID_AUTH_MANAGEMENT(Category.INVALID, "invalid auth management"),
     /// More than `AuthEdit.ENTRIES_MAX` users, roles, or permissions of a role.
     TOO_MANY_USERS(Category.INVALID, "too many users, roles or permissions: delete some"),
     PERMISSION_DENIED(Category.PERMISSION_DENIED, "permission denied"),
-    /// The token was not made here, is too old, or is from before a change of the password.
+    /// The token was not issued by this cluster, has expired, or predates a password change.
     INVALID_AUTH_TOKEN(Category.UNAUTHENTICATED, "invalid auth token"),
     /// The session's name is empty or too long, or the serial is out of range.
     BAD_SESSION(
             Category.INVALID, "session must have 1 to 64 bytes, and serial must be 0 to 2^63-2"),
-    /// The session was never opened, or the store has forgotten it. This attempt was not applied.
-    /// Whether an earlier one was is unknown.
-    SESSION_UNKNOWN(Category.SESSION_LOST, "session is not known or has expired: open a new one"),
-    /// The store has forgotten the answer of this serial. This attempt was not applied. Whether an
-    /// earlier one was is unknown.
+    /// The session was never opened or has been evicted. This attempt was not applied; an earlier
+    /// one may have been.
+    SESSION_UNKNOWN(Category.SESSION_LOST, "session is unknown or has expired: open a new one"),
+    /// The response for this serial has been discarded. This attempt was not applied; an earlier
+    /// one may have been.
     SERIAL_FORGOTTEN(Category.SESSION_LOST, "serial is too far behind in its session"),
-    /// The store cannot tell whether this write belongs to a session that it has evicted. This
-    /// attempt was not applied. Whether an earlier one was is unknown.
+    /// The store cannot tell whether this write belongs to an evicted session. This attempt was not
+    /// applied; an earlier one may have been.
     SESSION_NEEDS_REVISION(
             Category.SESSION_LOST,
             "too many sessions have expired to recognize a retry: send new writes with"
                     + " seen_revision, a recent revision of the store"),
-    /// The entry in the log is not a command.
+    /// The log entry is not a valid command.
     MALFORMED_COMMAND(Category.UNREADABLE_COMMAND, "command is malformed"),
-    /// The entry in the log is a command in a format that this version of Balsa does not know.
-    UNKNOWN_FORMAT(
-            Category.UNREADABLE_COMMAND, "command has a format that this version does not know");
+    /// The log entry uses a command format that this version of Balsa does not support.
+    UNKNOWN_FORMAT(Category.UNREADABLE_COMMAND, "command format is not supported by this version");
 
     private final Category category;
     private final String message;
@@ -74,20 +73,20 @@ public enum Problem {
         this.message = message;
     }
 
-    /// The kind of problem, from which each API chooses its own error code.
+    /// The category, which each API maps to its own error code.
     public Category category() {
         return category;
     }
 
-    /// A message for clients, without a prefix. Where etcd has the same problem, the message is
-    /// etcd's.
+    /// The message for clients, without a prefix. Where etcd has the same error, this is etcd's
+    /// message.
     public String message() {
         return message;
     }
 
-    /// Kinds of problems. APIs answer problems of one kind with the same error code.
+    /// Groups of problems that share an error code in each API.
     public enum Category {
-        /// The request is invalid, whatever the store contains.
+        /// The request is invalid regardless of the state.
         INVALID,
         /// The request is too large.
         TOO_LARGE,
@@ -95,18 +94,18 @@ public enum Problem {
         OUT_OF_RANGE,
         /// Something that the request needs does not exist, such as a lease.
         NOT_FOUND,
-        /// The request conflicts with the present state, for example because a lease exists
-        /// already.
+        /// The request conflicts with the current state, for example because a lease already
+        /// exists.
         CONFLICT,
-        /// The store has no room for it.
+        /// The storage quota is exhausted.
         STORE_FULL,
         /// The client is not authenticated.
         UNAUTHENTICATED,
-        /// The client may not do this.
+        /// The client lacks permission.
         PERMISSION_DENIED,
-        /// The session is lost, so nobody knows whether an earlier attempt was applied.
+        /// The session is lost, so the outcome of an earlier attempt is unknown.
         SESSION_LOST,
-        /// The bytes in the log are no command that this version can read.
+        /// The log entry is not a command that this version can decode.
         UNREADABLE_COMMAND
     }
 }

@@ -1,13 +1,14 @@
 package io.balsa.kv.store.model;
 
-/// Reads the keys of a range, at one revision.
+/// Reads the keys in a range at one revision.
 ///
-/// @param revision of the store to read; 0 or less means the current one. An earlier one is
-///   [Problem#COMPACTED] as long as no history is kept, a later one [Problem#FUTURE_REVISION].
-/// @param filter leaves pairs out of the answer, but not out of its count
-/// @param limit most pairs to answer with; 0 or less means all. It cuts *before* sorting when the
-///   order is [Order#NONE] and nothing is filtered, else after it, as in etcd.
-/// @param projection how much of each pair to answer with
+/// @param revision the revision to read; 0 or less means the latest. A compacted one fails with
+///   [Problem#COMPACTED], a future one with [Problem#FUTURE_REVISION].
+/// @param filter excludes keys from the result, but not from its count
+/// @param limit maximum number of keys to return; 0 or less means all. As in etcd, it applies
+///   *before* sorting if the order is [Order#NONE] and there is no filter, and after sorting
+///   otherwise.
+/// @param projection which parts of each key-value to return
 public record RangeQuery(
         KeyRange keys,
         long revision,
@@ -17,7 +18,7 @@ public record RangeQuery(
         Projection projection)
         implements Operation {
 
-    /// All pairs of `keys`, in key order.
+    /// All key-values in `keys`, in key order.
     public static RangeQuery of(KeyRange keys) {
         return new RangeQuery(keys, 0, RevisionFilter.NONE, Sort.NONE, 0, Projection.KEY_VALUES);
     }
@@ -47,16 +48,16 @@ public record RangeQuery(
         return true;
     }
 
-    /// How much of each pair to answer with.
+    /// Which parts of each key-value to return.
     public enum Projection {
         KEY_VALUES,
-        /// Pairs with empty values.
+        /// Keys and metadata, with empty values.
         KEYS,
-        /// No pairs, and `limit` plays no part.
+        /// Only the count; `limit` is ignored.
         COUNT
     }
 
-    /// What to sort by. Pairs that are equal in it come in key order.
+    /// The sort target. Ties are broken by key.
     public enum SortBy {
         KEY,
         VERSION,
@@ -65,9 +66,9 @@ public record RangeQuery(
         VALUE
     }
 
-    /// Which way to sort.
+    /// The sort direction.
     public enum Order {
-        /// In key order when sorting by key, else as [#ASCENDING].
+        /// Key order when sorting by key; otherwise the same as [#ASCENDING].
         NONE,
         ASCENDING,
         DESCENDING
@@ -77,7 +78,7 @@ public record RangeQuery(
         public static final Sort NONE = new Sort(SortBy.KEY, Order.NONE);
     }
 
-    /// Lets pairs pass by their revisions.
+    /// Filters keys by their mod and create revisions.
     public record RevisionFilter(Span mod, Span create) {
         public static final RevisionFilter NONE = new RevisionFilter(Span.ANY, Span.ANY);
 
@@ -87,7 +88,7 @@ public record RangeQuery(
         }
     }
 
-    /// Revisions from `min` to `max`, both included; 0 leaves that end open.
+    /// Revisions from `min` to `max` inclusive; 0 leaves that end open.
     public record Span(long min, long max) {
         public static final Span ANY = new Span(0, 0);
 

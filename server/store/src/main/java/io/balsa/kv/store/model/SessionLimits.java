@@ -1,19 +1,19 @@
 package io.balsa.kv.store.model;
 
-/// How many answers the store remembers, to recognise commands that are sent again
-/// ([SessionSerial]).
+/// How many responses the store retains to deduplicate retried commands ([SessionSerial]).
 ///
-/// These limits decide what is forgotten, which is part of the replicated state. So they must be
-/// the same on all members and must not change while the group runs.
+/// These limits determine what is evicted, which is part of the replicated state. They must be
+/// identical on all members and must not change during the life of the cluster.
 ///
-/// The limits are for the whole store. Over a limit, the user who holds most gives some up.
+/// The limits apply to the whole store. When one is exceeded, the store evicts from the user who
+/// holds the most.
 ///
-/// @param sessionsMax number of sessions; beyond that, the least recently used are evicted. Also
-///   the number of tombstones
-/// @param responsesMax responses of one session; beyond that, those with the lowest serials are
-///   forgotten
-/// @param responseBytesMax approximate bytes of all responses; beyond that, those of the least
-///   recently used sessions are forgotten. The sessions remain
+/// @param sessionsMax number of sessions, and of tombstones; beyond it, the least recently used are
+///   evicted
+/// @param responsesMax responses per session; beyond it, those with the lowest serials are
+///   discarded
+/// @param responseBytesMax approximate bytes of all responses; beyond it, those of the least
+///   recently used sessions are discarded. The sessions remain
 public record SessionLimits(int sessionsMax, int responsesMax, long responseBytesMax) {
     public static final SessionLimits DEFAULT = new SessionLimits(10_000, 256, 64L << 20);
 

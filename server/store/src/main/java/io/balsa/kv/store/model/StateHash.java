@@ -2,18 +2,18 @@ package io.balsa.kv.store.model;
 
 import java.util.zip.CRC32C;
 
-/// Hashes of the parts of a state. Their sum is a digest of the whole state, independent of its
-/// history, and easy to update when parts change.
+/// Hashes of the parts of the state. Their sum is a digest of the whole state that is independent
+/// of update order and can be maintained incrementally.
 ///
-/// When a part is removed, its hash is computed again. If the memory was damaged meanwhile, this
-/// hash is not the one that was added, so the digest is wrong from then on and the damage is
-/// noticed.
+/// When a part is removed, its hash is recomputed. If memory was corrupted in the meantime, that
+/// hash differs from the one that was added, so the digest stays wrong and the corruption is
+/// detected.
 public final class StateHash {
     private static final long FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
     private StateHash() {}
 
-    /// The hash of a pair.
+    /// The hash of a key-value.
     public static long of(KeyValue keyValue) {
         var checksum = new CRC32C();
         keyValue.key().addTo(checksum);
@@ -23,7 +23,7 @@ public final class StateHash {
         return mix(mix(hash, keyValue.version()), keyValue.lease());
     }
 
-    /// The hash of an answer that a session remembers.
+    /// The hash of a response stored in a session.
     public static long of(Bytes session, long serial, KvResult response) {
         var checksum = new CRC32C();
         session.addTo(checksum);

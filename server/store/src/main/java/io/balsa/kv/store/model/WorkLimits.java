@@ -1,19 +1,18 @@
 package io.balsa.kv.store.model;
 
-/// How much work one request may cause. A request over a limit is refused as a whole, and nothing
-/// changes.
+/// Bounds the cost of one request. A request that exceeds a limit is rejected as a whole and
+/// changes nothing.
 ///
-/// A transaction that writes carries its limits in the log. So every member decides the same,
-/// whatever its own limits are.
+/// A write transaction carries its limits in its log entry, so all members reach the same decision
+/// regardless of their own settings.
 ///
-/// @param transactionKeysMax keys that all compares and ranges of a transaction may look at;
-///   counting keys is free, and comparing 256 bytes of values counts as one key
-/// @param responseBytesMax approximate bytes of an answer
+/// @param transactionKeysMax keys that all compares and ranges of a transaction may visit; counting
+///   keys is free, and comparing 256 bytes of values counts as one key
+/// @param responseBytesMax approximate size of a response
 public record WorkLimits(long transactionKeysMax, long responseBytesMax) {
     public static final WorkLimits DEFAULT = new WorkLimits(250_000, 64L << 20);
 
-    /// For commands that were written before there were limits. They must have the same result as
-    /// then.
+    /// No limits: for commands that carry none, and for work that has already been checked.
     public static final WorkLimits NONE = new WorkLimits(Long.MAX_VALUE, Long.MAX_VALUE);
 
     public WorkLimits {

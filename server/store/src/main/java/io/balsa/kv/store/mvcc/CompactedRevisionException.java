@@ -1,17 +1,23 @@
 package io.balsa.kv.store.mvcc;
 
-/// The changes of a revision are no longer known, because it was compacted.
+/// The requested revision has been compacted, so its changes are no longer available.
 public final class CompactedRevisionException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final long compactedRevision;
 
     CompactedRevisionException(long compactedRevision) {
-        super("changes are known from revision " + compactedRevision + " on", null, false, false);
+        super(
+                "revision has been compacted: the oldest available revision is "
+                        + compactedRevision
+                        + " on",
+                null,
+                false,
+                false);
         this.compactedRevision = compactedRevision;
     }
 
-    /// The first revision whose changes are known.
+    /// The oldest revision whose changes are available.
     public long compactedRevision() {
         return compactedRevision;
     }

@@ -8,37 +8,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The changes since the newest snapshot, for the next one.
+/// Tracks the changes since the latest snapshot, so that the next one can be a delta.
 ///
-/// They are in the [KeyChangeLog] of the store. What a compaction removes there is kept here until
-/// it is in a snapshot, but no more than a part of the size of the store. Beyond that, the next
-/// snapshot holds the whole state again, and costs little more.
+/// The changes are in the store's [KeyChangeLog]. What a compaction removes from it is retained
+/// here until it is in a snapshot, up to a fraction of the store's size. Beyond that the next
+/// snapshot is a full one, which then costs little more.
 public final class DeltaTracker {
-    /// A delta may be so much smaller than the whole state, or more.
+    /// A delta must be smaller than the full state by at least this factor.
     private static final long DELTA_DIVISOR = 2;
 
-    /// The memory for changes that were compacted, as a part of the size of the store, and of the
-    /// heap: the store may be larger than that.
+    /// Retained changes are limited to a fraction of the store's size, and of the heap, since the
+    /// store may be larger than the heap.
     private static final long RETAINED_DIVISOR = 8;
 
     private static final long HEAP_DIVISOR = 16;
 
     private final List<KeyChangeLog> compacted = new ArrayList<>();
 
-    /// Bytes of all pairs that were written, overwritten and deleted.
+    /// Total bytes of key-values written, overwritten and deleted.
     private long changedBytes;
 
-    /// The state of the newest snapshot; null if it is not known.
+    /// The position of the latest stored snapshot; null if unknown.
     private volatile @Nullable Mark stored;
 
-    /// A moment in the life of the store.
+    /// A position in the store's history.
     private record Mark(long revision, long changedBytes) {}
 
-    /// The changes at one moment, for any thread.
+    /// A point-in-time view of the changes, readable on any thread.
     ///
     /// @param before the revision before the first change
     public record Frozen(long before, List<KeyChangeLog> logs) {
-        /// Passes the pair after each change to `consumer`, in order.
+        /// Passes the result of each change to `consumer`, in order.
         public void forEach(Consumer<KeyValue> consumer) {
             var next = before + 1;
             for (var log : logs) {
@@ -54,9 +54,9 @@ public final class DeltaTracker {
         changedBytes += keyValue.bytes() + (old == null ? 0 : old.bytes());
     }
 
-    /// The changes of `log` before `revision` are about to be removed.
+    /// Called before the changes of `log` before `revision` are removed.
     ///
-    /// @param storeBytes the size of all pairs
+    /// @param storeBytes the size of all key-values
     void onCompaction(KeyChangeLog log, long revision, long storeBytes) {
         var since = stored;
         if (since == null) {
@@ -82,21 +82,21 @@ public final class DeltaTracker {
         }
     }
 
-    /// The next snapshot must hold the whole state.
+    /// Forces the next snapshot to be a full one.
     void forget() {
         stored = null;
         compacted.clear();
     }
 
-    /// The present state will be in a snapshot. Run what this returns when it is on disk, on any
-    /// thread.
+    /// Marks the current state as going into a snapshot. Run the returned callback, on any thread,
+    /// once that snapshot is durable.
     Runnable onView(long revision) {
         var mark = new Mark(revision, changedBytes);
         return () -> stored = mark;
     }
 
-    /// The changes since the newest snapshot; null if they are not known, or not much smaller than
-    /// the whole state.
+    /// The changes since the latest snapshot; null if they are unknown or not much smaller than the
+    /// full state.
     @Nullable Frozen freeze(KeyChangeLog log, long storeBytes) {
         var since = stored;
         if (since == null || (changedBytes - since.changedBytes) * DELTA_DIVISOR > storeBytes) {
@@ -109,7 +109,7 @@ public final class DeltaTracker {
                 : null;
     }
 
-    /// Something is missing if changes were forgotten after the view that was stored since.
+    /// There is a gap if changes were dropped between taking a view and storing it.
     private static boolean isComplete(long before, List<KeyChangeLog> logs) {
         var next = before + 1;
         for (var log : logs) {

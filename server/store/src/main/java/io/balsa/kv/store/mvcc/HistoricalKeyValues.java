@@ -9,11 +9,11 @@ import io.balsa.kv.store.storage.OrderedKeyValues.Visitor;
 
 import org.jspecify.annotations.Nullable;
 
-/// The pairs at an earlier revision. They consist of the latest pairs that are old enough, and of
-/// pairs in the history that ended after the revision.
+/// The key-values at an earlier revision: the latest ones that are old enough, merged with the
+/// versions in the history that ended after the revision.
 ///
-/// @param budget pays for each key that is read. When it is used up, scans end early, and counts
-///   are wrong.
+/// @param budget charged for each key read. Once it is exhausted, scans stop early and counts are
+///   wrong.
 public record HistoricalKeyValues(
         LatestKeyValues latest, History.View history, long revision, WorkBudget budget)
         implements OrderedKeyValues {
@@ -30,8 +30,8 @@ public record HistoricalKeyValues(
         return keyValue.modRevision() <= revision;
     }
 
-    /// Reads all keys that were written later, and pays for all of them, because members differ in
-    /// the keys that they can skip.
+    /// Reads only keys modified later, but charges for the whole range, because members differ in
+    /// which keys they can skip.
     @Override
     public long count(KeyRange keys) {
         if (!budget.chargeKeys(latest.count(keys))) {
@@ -58,7 +58,7 @@ public record HistoricalKeyValues(
         return bytes[0];
     }
 
-    /// An upper limit for the number of keys in a range. Cheap.
+    /// A cheap upper bound on the number of keys in a range.
     public long countMax(KeyRange keys) {
         return latest.count(keys) + history.countMax(keys);
     }
@@ -70,7 +70,7 @@ public record HistoricalKeyValues(
         merge.emitRest();
     }
 
-    /// The next pair that existed at the revision, or null at the end.
+    /// The next version that was visible at the revision, or null at the end.
     private @Nullable KeyValue next(History.View.Cursor ended) {
         for (var keyValue = ended.next();
                 keyValue != null && budget.chargeKeys(WorkBudget.cost(keyValue));
@@ -82,7 +82,7 @@ public record HistoricalKeyValues(
         return null;
     }
 
-    /// Inserts pairs of the history between the latest ones, in key order.
+    /// Merges versions from the history with the latest key-values, in key order.
     private final class Merge implements Visitor {
         private final History.View.Cursor ended;
         private final Visitor visitor;

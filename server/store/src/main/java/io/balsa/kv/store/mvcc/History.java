@@ -9,26 +9,26 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The pairs that were overwritten or deleted, in the order of their keys, and of their revisions
-/// where the key is the same.
+/// The superseded versions of keys (overwritten or deleted), ordered by key and then by revision. A
+/// version's *end* is the revision that superseded it.
 ///
-/// The latest pairs are not in here, so that reads of now cost nothing more than without a history.
-/// Confined to one thread, but for what [#freeze] returns.
+/// The latest versions are kept separately, so the history adds no cost to reads of the latest
+/// revision. Confined to one thread, except for the result of [#freeze].
 public final class History {
     private final List<HistoryChunk> chunks = new ArrayList<>();
     private final View now = new View(chunks);
     private @Nullable View frozen;
 
-    /// Grows when the history is frozen: chunks of earlier generations must not change any more.
+    /// Incremented by each freeze. Chunks of earlier generations are shared and immutable.
     private long generation;
 
     private long bytes;
     private long compactedRevision;
 
-    /// The next chunk to look through for pairs that nobody can read any more.
+    /// The next chunk to sweep for compacted versions.
     private int unswept = Integer.MAX_VALUE;
 
-    /// Adds a pair that was there until `end`, the revision of the latest change.
+    /// Adds a version superseded at `end`, which is the latest revision.
     void add(KeyValue keyValue, long end) {
         frozen = null;
         if (chunks.isEmpty()) {
@@ -46,15 +46,13 @@ public final class History {
         }
     }
 
-    /// Nobody reads at revisions before this one any more. What is of no use now goes with
-    /// [#sweep].
+    /// Marks revisions before this one as unreadable. [#sweep] frees their versions.
     void compact(long revision) {
         compactedRevision = revision;
         unswept = 0;
     }
 
-    /// Removes some of what is of no use any more, which takes microseconds. Returns false when
-    /// nothing is left to do.
+    /// Frees some compacted versions, in microseconds. Returns false when none are left.
     boolean sweep() {
         if (unswept >= chunks.size()) {
             unswept = Integer.MAX_VALUE;
@@ -79,17 +77,17 @@ public final class History {
         return true;
     }
 
-    /// About how much memory it takes.
+    /// Approximate heap size.
     long bytes() {
         return bytes;
     }
 
-    /// The history up to now, to be read on this thread before the next change.
+    /// A live view, valid on this thread until the next change.
     View now() {
         return now;
     }
 
-    /// The history up to now, to be read by any thread. Costs little.
+    /// A point-in-time view. Cheap, and readable on any thread.
     View freeze() {
         if (frozen == null) {
             frozen = new View(List.copyOf(chunks));
@@ -98,7 +96,7 @@ public final class History {
         return frozen;
     }
 
-    /// Forgets everything.
+    /// Removes all versions.
     void clear() {
         frozen = null;
         chunks.clear();
@@ -107,7 +105,7 @@ public final class History {
         unswept = Integer.MAX_VALUE;
     }
 
-    /// The chunk at `index`, to be changed.
+    /// The chunk at `index`, copied first if it is shared.
     private HistoryChunk own(int index) {
         var chunk = chunks.get(index);
         if (chunk.generation() != generation) {
@@ -118,10 +116,10 @@ public final class History {
         return chunk;
     }
 
-    /// Looks at old pairs one by one.
+    /// Visits superseded versions.
     @FunctionalInterface
     interface EndVisitor {
-        /// Returns true to be shown the next one.
+        /// Returns true to continue.
         ///
         /// @param end the revision that overwrote or deleted `keyValue`
         boolean visit(KeyValue keyValue, long end);
@@ -135,13 +133,13 @@ public final class History {
             this.chunks = chunks;
         }
 
-        /// Of each key in a range the first pair to end after `revision`. No other one can have
-        /// been there at that time; this one was, if it is as old.
+        /// For each key in a range, the first version that ends after `revision`. It is the only
+        /// candidate for that revision, and was visible then unless it was written later.
         Cursor at(long revision, KeyRange keys) {
             return new Cursor(revision, keys);
         }
 
-        /// Shows the pairs of a key that ended after `revision`, the latest first.
+        /// Visits the versions of a key that ended after `revision`, newest first.
         void scanBack(Bytes key, long revision, EndVisitor visitor) {
             if (chunks.isEmpty()) {
                 return;
@@ -162,7 +160,7 @@ public final class History {
             }
         }
 
-        /// At least as many pairs as a [Cursor] finds in a range. Costs little.
+        /// A cheap upper bound on the number of versions that a [Cursor] returns for a range.
         long countMax(KeyRange keys) {
             if (chunks.isEmpty() || keys.isEmpty()) {
                 return 0;
@@ -177,7 +175,7 @@ public final class History {
             return count;
         }
 
-        /// The chunk that a pair of `key` that ended at `end` is in, or belongs into.
+        /// The chunk that holds, or would hold, the version of `key` that ended at `end`.
         private int indexOfChunk(Bytes key, long end) {
             var low = 1;
             var high = chunks.size();
@@ -192,7 +190,7 @@ public final class History {
             return low - 1;
         }
 
-        /// Goes through pairs in the order of their keys.
+        /// Iterates over versions in key order.
         final class Cursor {
             private final long revision;
             private final KeyRange keys;
@@ -209,7 +207,7 @@ public final class History {
                 }
             }
 
-            /// The next pair, or null at the end.
+            /// The next version, or null at the end.
             @Nullable KeyValue next() {
                 while (index < chunks.size()) {
                     var chunk = chunks.get(index);
@@ -229,7 +227,7 @@ public final class History {
                 return null;
             }
 
-            /// Leaves out all further pairs of a key.
+            /// Skips the remaining versions of a key.
             private void skipKey(Bytes key) {
                 var chunk = chunks.get(index);
                 if (slot == chunk.size() || chunk.hasKey(slot, key)) {

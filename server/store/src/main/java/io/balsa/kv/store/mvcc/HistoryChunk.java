@@ -5,11 +5,11 @@ import io.balsa.kv.store.model.KeyValue;
 
 import java.util.Arrays;
 
-/// A part of the [History]: the old pairs of neighbouring keys.
+/// A chunk of the [History]: the superseded versions of adjacent keys.
 ///
-/// Each place has some versions of one key, the oldest first, of which each was overwritten by the
-/// next. A key with many versions, or several lives, has several places. So most pairs are appended
-/// to a place, and move nothing.
+/// Each slot holds consecutive versions of one key, oldest first. A key with many versions, or that
+/// was deleted and recreated, has several slots. Most versions are therefore appended to a slot
+/// without shifting anything.
 final class HistoryChunk {
     private static final int SLOTS_MAX = 128;
     private static final int VERSIONS_MAX = 32;
@@ -19,13 +19,13 @@ final class HistoryChunk {
     private KeyValue[][] versions = new KeyValue[8][];
     private int[] counts = new int[8];
 
-    /// The key and the newest end of each place, so that a search reads no version.
+    /// The key and newest end of each slot, so that a search dereferences no version.
     private byte[][] keys = new byte[8][];
 
     private long[] ends = new long[8];
     private int size;
 
-    /// Of the first version, so that a search for a chunk reads none of its arrays.
+    /// Of the first version, so that a search across chunks touches none of their arrays.
     private byte[] firstKey = {};
 
     private long firstEnd;
@@ -41,8 +41,8 @@ final class HistoryChunk {
         return generation;
     }
 
-    /// The same pairs in a chunk that may be changed in another generation. The two share only
-    /// arrays that are full, so this one keeps no later pairs in memory.
+    /// A copy that is writable in another generation. Only full arrays are shared, so this chunk
+    /// never pins later versions in memory.
     HistoryChunk copy(long generation) {
         var copy = new HistoryChunk(generation);
         copy.versions = versions.clone();
@@ -62,7 +62,7 @@ final class HistoryChunk {
         return copy;
     }
 
-    /// The number of places.
+    /// The number of slots.
     int size() {
         return size;
     }
@@ -75,12 +75,12 @@ final class HistoryChunk {
         return size + next.size <= SLOTS_MAX / 2;
     }
 
-    /// No pair in here ended before.
+    /// A lower bound on the ends of all versions.
     long oldestEnd() {
         return oldestEnd;
     }
 
-    /// No pair in here ended later.
+    /// An upper bound on the ends of all versions.
     long newestEnd() {
         return newestEnd;
     }
@@ -97,13 +97,14 @@ final class HistoryChunk {
         return Arrays.equals(keys[slot], key.array());
     }
 
-    /// Are all its pairs after one of `key` that ended at `end`?
+    /// Whether all its versions sort after the version of `key` that ended at `end`.
     boolean isAfter(Bytes key, long end) {
         var order = Arrays.compareUnsigned(firstKey, key.array());
         return order == 0 ? firstEnd > end : order > 0;
     }
 
-    /// The first place with a pair that is not before one of `key` that ended at `end`.
+    /// The first slot with a version that sorts at or after the version of `key` that ended at
+    /// `end`.
     int slot(Bytes key, long end) {
         var low = 0;
         var high = size;
@@ -119,7 +120,7 @@ final class HistoryChunk {
         return low;
     }
 
-    /// The first pair of a place to end after `revision`. There must be one.
+    /// The first version in a slot that ends after `revision`. It must exist.
     KeyValue firstAfter(int slot, long revision) {
         return versions[slot][countUntil(slot, revision)];
     }
@@ -129,7 +130,7 @@ final class HistoryChunk {
         return version + 1 < counts[slot] ? versions[slot][version + 1].modRevision() : ends[slot];
     }
 
-    /// How many versions of a place did not end after `revision`.
+    /// The number of versions in a slot that ended at or before `revision`.
     private int countUntil(int slot, long revision) {
         var low = 0;
         var high = counts[slot];
@@ -144,8 +145,8 @@ final class HistoryChunk {
         return low;
     }
 
-    /// Shows the pairs of a place that ended after `revision`, the latest first. Returns whether
-    /// earlier ones are wanted, too.
+    /// Visits the versions in a slot that ended after `revision`, newest first. Returns whether to
+    /// continue with older ones.
     boolean scanBack(int slot, long revision, History.EndVisitor visitor) {
         for (var i = counts[slot] - 1; i >= 0; i--) {
             var end = end(slot, i);
@@ -156,7 +157,7 @@ final class HistoryChunk {
         return true;
     }
 
-    /// Adds a pair that was there until `end`, the revision of the latest change.
+    /// Adds a version superseded at `end`, which is the latest revision.
     void add(KeyValue keyValue, long end) {
         var last = slot(keyValue.key(), Long.MAX_VALUE) - 1;
         if (last < 0
@@ -175,7 +176,8 @@ final class HistoryChunk {
         newestEnd = end;
     }
 
-    /// Makes a new place for the first `count` of some versions, of which the last ended at `end`.
+    /// Inserts a slot for the first `count` of the given versions, the last of which ended at
+    /// `end`.
     private void insert(int slot, KeyValue[] some, int count, long end) {
         if (size == keys.length) {
             versions = Arrays.copyOf(versions, 2 * size);
@@ -200,7 +202,7 @@ final class HistoryChunk {
         newestEnd = Math.max(newestEnd, end);
     }
 
-    /// Leaves the first half here, and returns the second.
+    /// Keeps the first half and returns the second.
     HistoryChunk split() {
         var rest = new HistoryChunk(generation);
         var half = size / 2;
@@ -213,8 +215,8 @@ final class HistoryChunk {
         return rest;
     }
 
-    /// Appends all pairs that ended after `revision` to `target`, and returns the bytes of the
-    /// others.
+    /// Appends the versions that ended after `revision` to `target`, and returns the heap size of
+    /// the rest.
     long copyTo(HistoryChunk target, long revision) {
         var left = 0L;
         for (var slot = 0; slot < size; slot++) {

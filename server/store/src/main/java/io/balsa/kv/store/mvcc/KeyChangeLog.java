@@ -11,19 +11,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The changes of all revisions since the last compaction.
+/// The changes of every revision since the last compaction. Watches read from it.
 ///
-/// One thread writes it. Any thread can read it without a lock, and sees complete revisions. It
-/// shares the pairs with the store, so a change takes only eight more bytes.
+/// There is a single writer. Any thread can read without locking and sees only complete revisions.
+/// Key-values are shared with the store, so a change costs only eight extra bytes.
 public final class KeyChangeLog {
-    /// The number of changes in a block. A revision with more changes has its own block.
+    /// The capacity of a block. A revision with more changes gets a block of its own.
     static final int BLOCK_CHANGES = 1_024;
 
     private volatile Content content;
     private volatile Runnable listener = () -> {};
 
-    /// @param compactedRevision the first revision whose changes will be kept
-    /// @param lastRevision the revision of the store
+    /// @param compactedRevision the oldest revision whose changes are retained
+    /// @param lastRevision the store's current revision
     public KeyChangeLog(long compactedRevision, long lastRevision) {
         this(new Content(new Block[0], compactedRevision, lastRevision));
     }
@@ -32,14 +32,14 @@ public final class KeyChangeLog {
         this.content = content;
     }
 
-    /// Calls `listener` after each new change, in place of an earlier listener. The call is made on
-    /// the writing thread, so it must be quick.
+    /// Calls `listener` after each new change, replacing any previous listener. It runs on the
+    /// writer's thread and must not block.
     public void listen(Runnable listener) {
         this.listener = listener;
     }
 
-    /// The first revision whose changes are known, including deletions. The pairs before these
-    /// changes are not known.
+    /// The oldest revision whose changes, including deletions, are available. The previous
+    /// key-values of that revision are not.
     public long compactedRevision() {
         return content.compactedRevision;
     }
@@ -49,14 +49,13 @@ public final class KeyChangeLog {
         return content.lastRevision;
     }
 
-    /// About how much memory the pairs after all changes take. Only for the writing thread.
+    /// Approximate heap size of the key-values that all changes produced. Writer thread only.
     public long keyValueBytes() {
         return Arrays.stream(content.blocks).mapToLong(block -> block.keyValueBytes).sum();
     }
 
-    /// The changes from `revision` on, in order. Returns as many complete revisions as have
-    /// `changesMax` changes together, but at least one. Empty if the store has not reached
-    /// `revision` yet.
+    /// The changes from `revision` on, in order: as many complete revisions as fit in `changesMax`
+    /// changes, but at least one. Empty if the store has not reached `revision` yet.
     public List<RevisionChanges> since(long revision, int changesMax)
             throws CompactedRevisionException {
         var now = content;
@@ -65,7 +64,7 @@ public final class KeyChangeLog {
         }
         var found = new ArrayList<RevisionChanges>();
         var capacity = changesMax;
-        // Read before the blocks, because these may grow at the same time.
+        // Read before the blocks, which may grow concurrently.
         var last = now.lastRevision;
         for (var i = now.blockOf(revision); i < now.blocks.length; i++) {
             var block = now.blocks[i];
@@ -83,8 +82,8 @@ public final class KeyChangeLog {
         return found;
     }
 
-    /// Passes the pair after each change from `revision` on to `consumer`, in order. Only for a
-    /// copy that [#freeze] made.
+    /// Passes the result of each change from `revision` on to `consumer`, in order. Valid only on a
+    /// copy returned by [#freeze].
     public void forEach(long revision, Consumer<KeyValue> consumer) {
         try {
             for (var some = since(revision, BLOCK_CHANGES); !some.isEmpty(); ) {
@@ -93,7 +92,7 @@ public final class KeyChangeLog {
                 some = since(some.getLast().revision() + 1, BLOCK_CHANGES);
             }
         } catch (CompactedRevisionException impossible) {
-            throw new IllegalStateException("frozen changes were compacted", impossible);
+            throw new IllegalStateException("a frozen change log was compacted", impossible);
         }
     }
 
@@ -120,8 +119,8 @@ public final class KeyChangeLog {
         listener.run();
     }
 
-    /// Removes the changes before `revision`, and the pairs before its own changes. Costs at most a
-    /// copy of one block.
+    /// Removes the changes before `revision`, and the previous key-values of `revision` itself.
+    /// Copies at most one block.
     public void compact(long revision) {
         var now = content;
         if (revision <= now.compactedRevision || revision > now.lastRevision) {
@@ -137,21 +136,20 @@ public final class KeyChangeLog {
         content = new Content(blocks, revision, now.lastRevision);
     }
 
-    /// Takes over the content of `restored`, to which nobody may write any more. Readers see either
-    /// the old content or the new one.
+    /// Adopts the content of `restored`, which must not be written afterwards. Readers see either
+    /// the old or the new content.
     public void reset(KeyChangeLog restored) {
         content = restored.content;
         listener.run();
     }
 
-    /// A read-only copy of the present log, which later changes do not affect.
+    /// A read-only, point-in-time copy of the log.
     public KeyChangeLog freeze() {
         var now = content;
         return new KeyChangeLog(new Content(now.blocks, now.compactedRevision, now.lastRevision));
     }
 
-    /// What readers see at one moment. It can only grow at its end. All other changes create a new
-    /// one.
+    /// The state that readers see. Append-only: any other change creates a new instance.
     private static final class Content {
         final Block[] blocks;
         final long compactedRevision;
@@ -165,7 +163,7 @@ public final class KeyChangeLog {
             this.lastRevision = lastRevision;
         }
 
-        /// The first block with changes of `revision` or of a later one.
+        /// The first block with changes at or after `revision`.
         int blockOf(long revision) {
             var low = 0;
             var high = blocks.length;
@@ -181,7 +179,7 @@ public final class KeyChangeLog {
         }
     }
 
-    /// The changes of consecutive revisions, each of them complete.
+    /// The changes of consecutive, complete revisions.
     private static final class Block {
         final KeyValue[] keyValues;
         final @Nullable KeyValue[] previous;
@@ -212,7 +210,7 @@ public final class KeyChangeLog {
             return revisionAt(size - 1);
         }
 
-        /// The first change of `revision` or of a later one.
+        /// The first change at or after `revision`.
         int indexOf(long revision) {
             var low = 0;
             var high = size;
@@ -227,8 +225,8 @@ public final class KeyChangeLog {
             return low;
         }
 
-        /// The first change after the revision of the change at `index`. Most revisions have one
-        /// change, so this looks from there on.
+        /// The first change of the next revision after the one at `index`. A linear search, because
+        /// most revisions have a single change.
         int endOf(int index) {
             var revision = revisionAt(index);
             var written = size;
@@ -247,8 +245,8 @@ public final class KeyChangeLog {
             return new RevisionChanges(revisionAt(from), List.of(list));
         }
 
-        /// A copy without the changes before `revision`, and without the pairs before its own
-        /// changes.
+        /// A copy without the changes before `revision`, and without the previous key-values of
+        /// `revision` itself.
         Block since(long revision) {
             var from = indexOf(revision);
             var copy = new Block(keyValues.length);

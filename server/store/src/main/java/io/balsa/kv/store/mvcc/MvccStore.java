@@ -19,10 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The pairs of all revisions since the last compaction, and the changes of each revision.
+/// The multi-version key space: the key-values and changes of every revision since the last
+/// compaction.
 ///
-/// [#commit] combines all changes since the last call into a revision. Only for one thread, except
-/// for the [KeyChangeLog] and the result of [#freeze].
+/// [#commit] turns all changes since the previous call into one revision. Confined to one thread,
+/// except for the [KeyChangeLog] and the result of [#freeze].
 public final class MvccStore implements LeaseCommands.Keys {
     /// The revision of an empty store.
     public static final long FIRST_REVISION = 1;
@@ -45,7 +46,8 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     private static final int SWEEPS_PER_CALL = 8;
 
-    /// @param latest an empty store, for the latest pairs. All others are in memory
+    /// @param latest an empty storage engine for the latest key-values. The history is always in
+    ///   memory
     public MvccStore(OrderedStore latest) {
         this.latest = latest;
     }
@@ -56,7 +58,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         return changes.isEmpty() ? revision : revision + 1;
     }
 
-    /// The first revision that can be read.
+    /// The oldest readable revision.
     public long compactedRevision() {
         return compactedRevision;
     }
@@ -65,13 +67,13 @@ public final class MvccStore implements LeaseCommands.Keys {
         return log;
     }
 
-    /// The changes since the newest snapshot; null if the next one must hold everything.
+    /// The changes since the latest snapshot; null if the next one must be a full snapshot.
     public DeltaTracker.@Nullable Frozen deltaChanges() {
         return deltas.freeze(log, latest.bytes() + history.bytes());
     }
 
-    /// The present state will be in a snapshot. Run what this returns when that is on disk, on any
-    /// thread.
+    /// Marks the current state as going into a snapshot. Run the returned callback, on any thread,
+    /// once that snapshot is durable.
     public Runnable onView() {
         return deltas.onView(revision);
     }
@@ -80,15 +82,15 @@ public final class MvccStore implements LeaseCommands.Keys {
         return leases;
     }
 
-    /// The latest pairs.
+    /// The storage engine with the latest key-values.
     public OrderedStore latest() {
         return latest;
     }
 
-    /// Sets a key, and returns the previous pair.
+    /// Puts a key and returns the previous key-value.
     ///
-    /// @param value null to keep the present value
-    /// @param lease null to keep the present lease
+    /// @param value null to keep the current value
+    /// @param lease null to keep the current lease
     public @Nullable KeyValue put(Bytes key, @Nullable Bytes value, @Nullable Long lease) {
         var at = revision + 1;
         var old = latest.get(key);
@@ -104,7 +106,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         return old;
     }
 
-    /// Deletes a range, and returns its pairs in key order.
+    /// Deletes a range and returns its key-values in key order.
     public List<KeyValue> delete(KeyRange keys) {
         var deleted = new ArrayList<KeyValue>();
         latest.scan(keys, deleted::add);
@@ -123,7 +125,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         return old.bytes();
     }
 
-    /// The pair after each change of a key since the last compaction, the latest first.
+    /// The versions and deletions of a key since the last compaction, newest first.
     public List<KeyValue> history(Bytes key, int changesMax) {
         var changes = new ArrayList<KeyValue>();
         var now = latest.get(key);
@@ -164,8 +166,8 @@ public final class MvccStore implements LeaseCommands.Keys {
         history.sweep();
     }
 
-    /// Makes `revision` the first one that can be read. Cheap, because later commits free the
-    /// memory bit by bit.
+    /// Makes `revision` the oldest readable revision. Cheap, because later commits free the memory
+    /// incrementally.
     public void compact(long revision) {
         compactedRevision = revision;
         history.compact(revision);
@@ -178,26 +180,26 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// The revisions of a store.
     ///
     /// @param last the latest revision
-    /// @param compacted the first revision that can be read
-    /// @param changesFrom the first revision whose changes are known
+    /// @param compacted the oldest readable revision
+    /// @param changesFrom the oldest revision whose changes are available
     public record Revisions(long last, long compacted, long changesFrom) {}
 
-    /// The present revisions.
+    /// The current revisions.
     public Revisions revisions() {
         return new Revisions(revision(), compactedRevision, log.compactedRevision());
     }
 
-    /// Stored pairs.
+    /// A stream of stored key-values.
     @FunctionalInterface
     public interface Source {
-        /// Passes all pairs to `consumer`, in order.
+        /// Passes all key-values to `consumer`, in order.
         void forEach(Consumer<KeyValue> consumer) throws IOException;
     }
 
-    /// Begins to replace the whole content by a stored one.
+    /// Starts replacing the whole content with stored content.
     ///
-    /// @param keyValues the pairs at the compacted revision
-    /// @param left the pair after each change, beginning with the revision `changesFrom`
+    /// @param keyValues the key-values at the compacted revision
+    /// @param replayed the result of each change, starting at revision `changesFrom`
     public Restoration restore(Revisions revisions, Source keyValues, Source left)
             throws IOException {
         leases.clear();
@@ -211,8 +213,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         return restoration;
     }
 
-    /// A store that is being restored. Readers of the [KeyChangeLog] see the old content until its
-    /// end.
+    /// A restore in progress. Readers of the [KeyChangeLog] see the old content until it finishes.
     public final class Restoration {
         private final KeyChangeLog restored;
         private final long compacted;
@@ -223,9 +224,9 @@ public final class MvccStore implements LeaseCommands.Keys {
             compacted = base.compacted();
         }
 
-        /// Makes further changes.
+        /// Replays further changes.
         ///
-        /// @param left the pair after each change
+        /// @param replayed the result of each change
         public void redo(Source left) throws IOException {
             left.forEach(keyValue -> {
                 if (!changes.isEmpty()
@@ -237,7 +238,7 @@ public final class MvccStore implements LeaseCommands.Keys {
             append(restored);
         }
 
-        /// The pairs already include the changes of the compacted revision.
+        /// The base already includes the changes of the compacted revision.
         private void redo(KeyValue keyValue) {
             var old = latest.get(keyValue.key());
             if (keyValue.modRevision() <= compacted) {
@@ -252,8 +253,8 @@ public final class MvccStore implements LeaseCommands.Keys {
             }
         }
 
-        /// Drops what was compacted when the changes so far were stored. All deltas together may
-        /// not fit into memory.
+        /// Drops what had been compacted when the changes so far were stored, because all deltas
+        /// together may not fit in memory.
         public void compact(Revisions revisions) {
             if (revisions.changesFrom() > restored.lastRevision()) {
                 restored.reset(new KeyChangeLog(revisions.changesFrom(), revisions.last()));
@@ -262,13 +263,13 @@ public final class MvccStore implements LeaseCommands.Keys {
             }
             history.compact(revisions.compacted());
             while (history.sweep()) {
-                // Nobody waits for a turn here.
+                // No commands are waiting, so sweep everything at once.
             }
         }
 
-        /// Ends it.
+        /// Completes the restore.
         ///
-        /// @param revisions those after the last change
+        /// @param revisions the revisions after the last change
         /// @param stored the leases at the last revision
         public void finish(Revisions revisions, List<Lease> stored) {
             revision = revisions.last();
@@ -298,7 +299,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         }
     }
 
-    /// Frees some memory of compacted revisions. Returns false when there is none left.
+    /// Frees some compacted history. Returns false when none is left.
     public boolean freeSome() {
         var isMore = true;
         for (var i = 0; isMore && i < SWEEPS_PER_CALL; i++) {
@@ -307,18 +308,18 @@ public final class MvccStore implements LeaseCommands.Keys {
         return isMore;
     }
 
-    /// About how much memory a compaction can free: all pairs except the latest. If those are on
-    /// disk, also their copies among the changes.
+    /// Approximate heap size that a compaction could free: all superseded versions, plus the change
+    /// log's copies of the latest ones if the engine is on disk.
     public long historyBytes() {
         return history.bytes() + (latest.isInMemory() ? 0 : log.keyValueBytes());
     }
 
-    /// The readable state, for this thread.
+    /// A live read view, for this thread only.
     public ReadView now() {
         return new ReadView(latest, history.now(), revision(), compactedRevision);
     }
 
-    /// A copy of the readable state for any thread. Cheap.
+    /// A point-in-time read view. Cheap, and readable on any thread.
     public ReadView freeze() {
         return new ReadView(latest.freeze(), history.freeze(), revision(), compactedRevision);
     }

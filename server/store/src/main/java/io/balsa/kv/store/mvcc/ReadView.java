@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/// The readable state of a store at some moment: the latest pairs, and those of earlier revisions.
+/// A read view of the store: the latest key-values and those of earlier revisions.
 ///
 /// @param revision the revision of the latest change
-/// @param compactedRevision the first revision that can be read
+/// @param compactedRevision the oldest readable revision
 public record ReadView(
         LatestKeyValues latest, History.View history, long revision, long compactedRevision) {
 
-    /// The reason why a range query outside a transaction cannot be answered, or null.
+    /// Why a range query outside a transaction must be rejected, or null.
     public @Nullable Problem problem(RangeQuery query) {
         return query.revision() > 0 ? problemInTxn(query) : null;
     }
 
-    /// The reason why a range query in a transaction cannot be answered, or null. As in etcd,
-    /// negative revisions mean the latest one only outside transactions.
+    /// Why a range query inside a transaction must be rejected, or null. As in etcd, a negative
+    /// revision means "latest" only outside transactions.
     public @Nullable Problem problemInTxn(RangeQuery query) {
         if (query.revision() > revision) {
             return Problem.FUTURE_REVISION;
@@ -45,9 +45,9 @@ public record ReadView(
                         });
     }
 
-    /// The pairs for a query, which must not have a problem.
+    /// The key-values at the revision of a valid query.
     ///
-    /// @param budget pays for each key that is read in addition to those in the answer
+    /// @param budget charged for each key read in addition to those returned
     public OrderedKeyValues at(RangeQuery query, WorkBudget budget) {
         return query.revision() <= 0 || query.revision() >= revision
                 ? latest

@@ -19,13 +19,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// A checksum over state. Lengths are added before contents, so that states with shifted borders
-/// differ.
+/// A checksum over state. Contents are length-prefixed, so that shifted field boundaries change it.
 public final class StateChecksum {
     private final CRC32C checksum = new CRC32C();
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
-    /// The checksum of all pairs and leases.
+    /// The checksum of all key-values and leases.
     public static StateChecksum of(MvccStore store) {
         var digest = new StateChecksum();
         digest.number(store.revision());

@@ -6,12 +6,12 @@ import io.balsa.kv.store.model.WorkLimits;
 
 import org.jspecify.annotations.Nullable;
 
-/// How much of its [WorkLimits] a request has left.
+/// What remains of a request's [WorkLimits].
 public final class WorkBudget {
-    /// Loading so many bytes takes about as long as looking at another key on disk.
+    /// Loading this many bytes costs about as much as visiting one key on disk.
     private static final int LOADED_BYTES = 1_024;
 
-    /// The cost of a pair in an answer, in addition to its bytes.
+    /// The overhead of a key-value in a response.
     private static final long KEY_VALUE_BYTES = 64;
 
     private long keys;
@@ -27,24 +27,25 @@ public final class WorkBudget {
         return new WorkBudget(limits.transactionKeysMax(), limits.responseBytesMax());
     }
 
-    /// For requests that were checked before.
+    /// For requests that have already been checked.
     public static WorkBudget unlimited() {
         return of(WorkLimits.NONE);
     }
 
-    /// Returns false if a limit is exceeded. The caller can stop then.
+    /// Charges for visited keys. Returns false once the limit is exceeded.
     public boolean chargeKeys(long keys) {
         this.keys = left(this.keys, keys);
         return this.keys >= 0;
     }
 
-    /// Returns false if a limit is exceeded. The caller can stop then.
+    /// Charges for returned key-values. Returns false once the limit is exceeded.
     public boolean chargeResponse(long keyValues, long bytes) {
         responseBytes = left(responseBytes, keyValues * KEY_VALUE_BYTES + bytes);
         return responseBytes >= 0;
     }
 
-    /// A pair of this size is not in the answer after all. Only call it while there is no problem.
+    /// Refunds a key-value that was dropped from the response. Valid only while no limit is
+    /// exceeded.
     public void refund(long bytes) {
         responseBytes += KEY_VALUE_BYTES + bytes;
     }
@@ -61,8 +62,8 @@ public final class WorkBudget {
         return responseBytes < 0 ? Problem.RESPONSE_TOO_LARGE : null;
     }
 
-    /// The cost of visiting a pair, in keys. A store on disk loads its value, needed or not, and
-    /// all members must count the same.
+    /// The cost of visiting a key-value, in keys. An on-disk engine always loads the value, and all
+    /// members must charge the same.
     public static long cost(KeyValue keyValue) {
         return 1 + keyValue.bytes() / LOADED_BYTES;
     }

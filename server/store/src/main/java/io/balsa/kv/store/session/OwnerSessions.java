@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 
-/// The sessions of one user, and what is left of those that were evicted.
+/// The sessions of one user, and the tombstones of those that were evicted.
 final class OwnerSessions {
     final String owner;
     private final Bytes ownerBytes;
@@ -69,13 +69,13 @@ final class OwnerSessions {
         return digest;
     }
 
-    /// The response that is remembered for a command, or null.
+    /// The stored response to a command, or null.
     @Nullable KvResult response(SessionSerial serial) {
         var session = sessions.get(serial.session());
         return session == null ? null : session.responses.get(serial.serial());
     }
 
-    /// Why a command without a remembered response must not be applied, or null.
+    /// Why a command without a stored response must not be applied, or null.
     @Nullable Problem problem(SessionSerial serial, boolean isWrite) {
         var session = sessions.get(serial.session());
         if (session == null && (!serial.opens() || tombstones.contains(serial.session()))) {
@@ -94,8 +94,8 @@ final class OwnerSessions {
         return serial.seenRevision() < before.revision() ? Problem.SESSION_UNKNOWN : null;
     }
 
-    /// Opens a session or makes it the most recently used, and forgets what its client has
-    /// received.
+    /// Opens a session or marks it most recently used, and discards the responses that its client
+    /// has acknowledged.
     SessionState use(SessionSerial serial) {
         var session =
                 sessions.computeIfAbsent(serial.session(), name -> new SessionState(name, evicted));
@@ -136,7 +136,7 @@ final class OwnerSessions {
         return StateHash.of(ownerBytes, StateHash.of(session.name, serial, response), response);
     }
 
-    /// Forgets the first response of the least recently used session that has one.
+    /// Discards the oldest response of the least recently used session that has one.
     void evictResponse() {
         var session = withResponses.getFirst();
         forgetBelow(session, session.responses.firstKey() + 1);

@@ -14,8 +14,8 @@ import io.balsa.kv.store.model.KvResult.TxnResult;
 
 import java.util.List;
 
-/// The approximate bytes of an answer in memory. This is a rule, not a measurement: every member
-/// must get the same number.
+/// The approximate heap size of a response. It is a formula, not a measurement, because every
+/// member must compute the same number.
 final class ResultSize {
     private static final long OBJECT = 64;
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /// The state of one session. Only its [OwnerSessions] changes it.
 public final class SessionState {
-    /// What the store had evicted of an owner's sessions at some moment.
+    /// What had been evicted of an owner's sessions at some point.
     ///
     /// @param revision no evicted session had a write after this revision
     /// @param hasLostTombstones the names of some evicted sessions are no longer known
@@ -16,7 +16,7 @@ public final class SessionState {
         static final Evicted NOTHING = new Evicted(0, false);
     }
 
-    /// What an eviction has to keep of a session's writes.
+    /// What must be retained about a session's writes when it is evicted.
     ///
     /// @param lastRevision the store's revision after the last write
     /// @param needsTombstone one of them had no `seenRevision`
@@ -24,7 +24,7 @@ public final class SessionState {
         static final Writes NONE = new Writes(0, false);
     }
 
-    /// A session as it was at one moment.
+    /// A point-in-time copy of a session.
     public record Frozen(
             Bytes name,
             Evicted beforeOpening,
@@ -40,7 +40,7 @@ public final class SessionState {
     final TreeMap<Long, KvResult> responses = new TreeMap<>();
     Writes writes = Writes.NONE;
 
-    /// All responses below this serial are forgotten.
+    /// All responses below this serial have been discarded.
     long floor;
 
     SessionState(Bytes name, Evicted beforeOpening) {

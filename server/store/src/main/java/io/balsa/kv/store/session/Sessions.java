@@ -21,14 +21,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// Remembers responses, so that a command that is sent again is not applied again. [SessionSerial]
-/// states the guarantee.
+/// Stores responses, so that a retried command is not applied twice. [SessionSerial] states the
+/// guarantee.
 ///
-/// Sessions belong to an owner: a user's name, or the empty string for anonymous clients. Sessions,
-/// bytes of responses and tombstones are each limited for the whole store. Over a limit, the owner
-/// that holds most gives some up. So with n owners, each can rely on an n-th of every limit.
+/// Sessions belong to an owner: a user name, or the empty string for anonymous clients. Sessions,
+/// response bytes and tombstones each have a store-wide limit. When one is exceeded, the store
+/// evicts from the owner that holds the most, so each of n owners is guaranteed 1/n of every limit.
 ///
-/// What is remembered depends only on the order of the log.
+/// Eviction depends only on the order of the log.
 public final class Sessions {
     private final SessionLimits limits;
     private final SortedMap<String, OwnerSessions> owners = new TreeMap<>();
@@ -38,10 +38,10 @@ public final class Sessions {
 
     private long digest;
 
-    /// The sessions of an owner as they were at one moment.
+    /// A point-in-time copy of an owner's sessions.
     ///
-    /// @param tombstones from the oldest to the newest
-    /// @param sessions from the least to the most recently used
+    /// @param tombstones from oldest to newest
+    /// @param sessions from least to most recently used
     public record Frozen(
             String owner,
             SessionState.Evicted evicted,
@@ -62,7 +62,7 @@ public final class Sessions {
                                 OwnerSessions::evictTombstone));
     }
 
-    /// The response to a command. The command is applied unless it may have been applied before.
+    /// Applies a command unless it may have been applied before, and returns its response.
     ///
     /// @param revision the store's revision before the command
     /// @param execution applies the command
@@ -95,7 +95,7 @@ public final class Sessions {
         return response;
     }
 
-    /// Would [#applyOnce] apply the command? Changes nothing.
+    /// Whether [#applyOnce] would apply the command. Changes nothing.
     public boolean isNew(String owner, Execute command) {
         var serial = command.sessionSerial();
         if (serial == null) {
@@ -147,8 +147,8 @@ public final class Sessions {
         }
     }
 
-    /// Forgets everything of users that no longer exist, so that a later user of the same name
-    /// cannot read their responses.
+    /// Drops the sessions of deleted users, so that a later user of the same name cannot read their
+    /// responses.
     public void retainUsers(Predicate<String> exists) {
         owners.values().stream()
                 .filter(own -> !own.owner.isEmpty() && !exists.test(own.owner))
@@ -156,18 +156,18 @@ public final class Sessions {
                 .forEach(this::remove);
     }
 
-    /// The sessions of all owners, in the order of their names.
+    /// The sessions of all owners, ordered by name.
     public List<Frozen> freeze() {
         return owners.values().stream().map(OwnerSessions::freeze).toList();
     }
 
-    /// Replaces all sessions by `frozen`.
+    /// Replaces all sessions with `frozen`.
     public void restore(List<Frozen> frozen) {
         List.copyOf(owners.values()).forEach(this::remove);
         frozen.forEach(each -> add(new OwnerSessions(each)));
     }
 
-    /// A digest of the remembered responses. Costs nothing.
+    /// A digest of the stored responses. O(1).
     public long digest() {
         return digest;
     }
@@ -203,7 +203,7 @@ public final class Sessions {
         digest.number(evicted.hasLostTombstones() ? 1 : 0);
     }
 
-    /// Something that all owners share, and the owners ranked by how much of it they hold.
+    /// A resource shared by all owners, with the owners ranked by how much of it they hold.
     private static final class Pool {
         final long limit;
         final Consumer<OwnerSessions> eviction;

@@ -7,9 +7,9 @@ import io.balsa.raft.node.StateView;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// A store as it was at one moment.
+/// A point-in-time view of a whole store.
 ///
-/// @param stored called when this is on disk
+/// @param stored called once the snapshot is durable
 public record FullState(StateHeader header, ReadView view, KeyChangeLog changes, Runnable stored)
         implements StateView {
     @Override

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/// Passes pairs to a consumer on another thread, in order, while this one reads the next. A start
-/// with a gigabyte waits for both. Few pairs are passed on this thread.
+/// Feeds key-values to a consumer on another thread, in order, while this thread decodes the next
+/// ones. This shortens the startup of a large store. Small inputs stay on this thread.
 final class Pipeline {
     private static final Executor BACKGROUND = Thread::startVirtualThread;
     private static final int BATCH_SIZE = 1024;
@@ -26,7 +26,7 @@ final class Pipeline {
         this.consumer = consumer;
     }
 
-    /// The same pairs. What the consumer throws is thrown here.
+    /// Wraps a source. Exceptions of the consumer are rethrown on the calling thread.
     static Source of(Source source) {
         return consumer -> {
             var pipeline = new Pipeline(consumer);
@@ -52,7 +52,7 @@ final class Pipeline {
         }
     }
 
-    /// Waits until nobody uses the consumer any more.
+    /// Waits until the consumer is idle.
     private void settle() {
         taken.handle((_, _) -> true).join();
     }

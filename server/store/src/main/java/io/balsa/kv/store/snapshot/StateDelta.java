@@ -6,9 +6,9 @@ import io.balsa.raft.node.StateView;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// What changed in a store since its newest snapshot.
+/// The changes to a store since its latest snapshot.
 ///
-/// @param stored called when this is on disk
+/// @param stored called once the delta is durable
 public record StateDelta(StateHeader header, DeltaTracker.Frozen changes, Runnable stored)
         implements StateView {
     @Override

@@ -7,9 +7,9 @@ import io.balsa.kv.store.session.Sessions;
 
 import java.util.List;
 
-/// Everything that a snapshot holds beside pairs and changes. A delta holds all of it again.
+/// Everything in a snapshot except key-values and changes. Each delta repeats it in full.
 ///
-/// @param clusterVersion the version that all members understand
+/// @param clusterVersion the version that all members support
 public record StateHeader(
         Revisions revisions,
         int clusterVersion,

@@ -10,8 +10,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// Reads big-endian numbers and bytes from a stream. A start reads millions of them, so this costs
-/// less than the JDK's streams, which lock and read byte by byte.
+/// Reads big-endian numbers and bytes from a stream. Startup reads millions of them, and the JDK's
+/// streams are slower because they lock and read byte by byte.
 final class StateInput extends InputStream {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final VarHandle INT =
@@ -28,12 +28,12 @@ final class StateInput extends InputStream {
         this.in = in;
     }
 
-    /// Is there nothing more?
+    /// Whether the stream is exhausted.
     boolean isAtEnd() throws IOException {
         return next == end && !fill(1);
     }
 
-    /// Makes sure that so many bytes are in the buffer. Returns false if the stream ends before.
+    /// Buffers at least `count` bytes. Returns false if the stream ends first.
     private boolean fill(int count) throws IOException {
         System.arraycopy(buffer, next, buffer, 0, end - next);
         end -= next;
@@ -48,10 +48,10 @@ final class StateInput extends InputStream {
         return true;
     }
 
-    /// The place of the next `count` bytes in the buffer.
+    /// Consumes `count` bytes and returns their position in the buffer.
     private int take(int count) throws IOException {
         if (end - next < count && !fill(count)) {
-            throw new EOFException("the snapshot ends too early");
+            throw new EOFException("the snapshot is truncated");
         }
         var position = next;
         next += count;
@@ -89,16 +89,16 @@ final class StateInput extends InputStream {
         return (long) LONG.get(buffer, take(Long.BYTES));
     }
 
-    /// A number of things, or of bytes.
+    /// Reads a count of elements or bytes.
     int readCount() throws IOException {
         var count = readInt();
         if (count < 0) {
-            throw new IOException("the snapshot holds a negative number of things");
+            throw new IOException("the snapshot contains a negative count");
         }
         return count;
     }
 
-    /// Bytes with their length in front.
+    /// Reads length-prefixed bytes.
     Bytes readBytes() throws IOException {
         var length = readCount();
         if (length == 0) {
@@ -108,9 +108,9 @@ final class StateInput extends InputStream {
             var position = take(length);
             return Bytes.owning(Arrays.copyOfRange(buffer, position, position + length));
         }
-        var bytes = readNBytes(length); // Takes no more memory than the stream has bytes.
+        var bytes = readNBytes(length); // Allocates no more than the stream holds.
         if (bytes.length < length) {
-            throw new EOFException("the snapshot ends within a key or a value");
+            throw new EOFException("the snapshot is truncated inside a key or value");
         }
         return Bytes.owning(bytes);
     }

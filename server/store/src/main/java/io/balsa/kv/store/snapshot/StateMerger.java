@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Writes a state and the deltas after it as one state.
+/// Merges a base snapshot and its deltas into a new base.
 ///
-/// It reads the snapshot several times instead of holding it in memory. What a compaction has made
-/// the first readable revision since must be put in the order of the keys. That is done for a part
-/// of the keys at a time.
+/// It makes several passes over the snapshot instead of holding it in memory. If the compacted
+/// revision has advanced, the key-values at that revision must be written in key order, which is
+/// done one key range at a time.
 public final class StateMerger implements SnapshotMerger {
     private static final long MEMORY_BYTES = 64 << 20;
 
-    /// About what a pair takes beside its key and value.
+    /// Approximate heap overhead per key-value.
     private static final long KEY_VALUE_BYTES = 150;
 
     private final long memoryBytesMax;
@@ -31,7 +31,7 @@ public final class StateMerger implements SnapshotMerger {
         this(MEMORY_BYTES);
     }
 
-    /// For tests: with another limit for the memory.
+    /// For tests: overrides the memory limit.
     public StateMerger(long memoryBytesMax) {
         this.memoryBytesMax = memoryBytesMax;
     }
@@ -41,7 +41,7 @@ public final class StateMerger implements SnapshotMerger {
         try {
             mergeAll(snapshot, out);
         } catch (IllegalArgumentException | IndexOutOfBoundsException corrupt) {
-            throw new IOException("the snapshot makes no sense: " + corrupt, corrupt);
+            throw new IOException("the snapshot is corrupt: " + corrupt, corrupt);
         }
     }
 
@@ -78,7 +78,7 @@ public final class StateMerger implements SnapshotMerger {
         reader.keyValues(consumer);
     }
 
-    /// Passes the changes of the state and of all deltas to `consumer`. Returns the last header.
+    /// Passes the changes of the base and all deltas to `consumer`. Returns the last header.
     private static StateHeader forEachChange(
             Supplier<InputStream> snapshot, Consumer<KeyValue> consumer) throws IOException {
         var reader = reader(snapshot);
@@ -92,7 +92,7 @@ public final class StateMerger implements SnapshotMerger {
         return last;
     }
 
-    /// Passes all pairs at `revision` to `consumer`, in the order of their keys.
+    /// Passes all key-values at `revision` to `consumer`, in key order.
     private void keyValuesAt(
             long revision, Supplier<InputStream> snapshot, Consumer<KeyValue> consumer)
             throws IOException {
@@ -112,7 +112,7 @@ public final class StateMerger implements SnapshotMerger {
         }
     }
 
-    /// What the changes up to a revision left of some keys.
+    /// The last change of each key in a range, up to a revision.
     private final class ChangedKeys {
         private final NavigableMap<Bytes, KeyValue> latest = new TreeMap<>();
         private final long revision;
@@ -146,7 +146,7 @@ public final class StateMerger implements SnapshotMerger {
             }
         }
 
-        /// Passes on what is left of the keys up to that of the next unchanged `keyValue`.
+        /// Emits the changed keys before the base's next `keyValue`, then that key's final version.
         void merge(KeyValue keyValue, Consumer<KeyValue> consumer) {
             if (!isIn(keyValue.key())) {
                 return;

@@ -35,10 +35,10 @@ final class StateReader {
     private final StateInput in;
     private final int supportedVersion;
 
-    /// For what is read seldom.
+    /// For rarely read fields.
     private final DataInputStream data;
 
-    /// Changes up to this revision are not passed on, because they are in what was read before.
+    /// Changes up to this revision have already been read and are skipped.
     private long knownRevision = Long.MIN_VALUE;
 
     private long lastRevision;
@@ -50,15 +50,15 @@ final class StateReader {
         data = new DataInputStream(in);
     }
 
-    /// Reads what precedes the pairs.
+    /// Reads the header that precedes the key-values.
     ///
-    /// @throws IOException when the bytes are of a format that is not known here
+    /// @throws IOException if the format is not supported
     StateHeader header() throws IOException {
         var version = in.readInt();
         if (version != StateWriter.VERSION) {
             throw new IOException(
-                    ("the snapshot has format %d, and this program reads formats up to %d: use the"
-                                    + " version of Balsa that wrote it")
+                    ("the snapshot has format %d, but this version of Balsa supports"
+                                    + " only format %d: use the version that wrote it")
                             .formatted(version, StateWriter.VERSION));
         }
         var revisions = new Revisions(in.readLong(), in.readLong(), in.readLong());
@@ -75,34 +75,34 @@ final class StateReader {
                 AuthStateFormat.read(data));
     }
 
-    /// Reads what precedes the changes of the next delta. Returns null if there is none.
+    /// Reads the header of the next delta. Returns null if there is none.
     ///
-    /// @throws IOException when it does not continue what was read before
+    /// @throws IOException if there is a gap between the delta and the preceding state
     @Nullable StateHeader delta() throws IOException {
         if (in.isAtEnd()) {
             return null;
         }
         if (in.read() != StateWriter.DELTA) {
-            throw new IOException("the snapshot does not end where its last change does");
+            throw new IOException("the snapshot has trailing bytes after its last change");
         }
         var before = in.readLong();
         if (before > lastRevision) {
             throw new IOException(
-                    "a delta continues revision %d, and the state before it ends with revision %d"
+                    ("a delta continues revision %d, but the preceding state ends at"
+                                    + " revision %d")
                             .formatted(before, lastRevision));
         }
         knownRevision = lastRevision;
         return header();
     }
 
-    /// @throws IOException when this program does not understand the version
+    /// @throws IOException if this build does not support the version
     private int clusterVersion() throws IOException {
         var clusterVersion = in.readInt();
         if (clusterVersion < 1 || clusterVersion > supportedVersion) {
             throw new IOException(
-                    ("the snapshot is of a group that uses version %d of commands, and this"
-                                    + " program understands version %d: install the version of"
-                                    + " Balsa that the others have")
+                    ("the snapshot has cluster version %d, but this member supports"
+                                    + " only version %d: upgrade Balsa on this member")
                             .formatted(clusterVersion, supportedVersion));
         }
         return clusterVersion;
@@ -151,14 +151,14 @@ final class StateReader {
         return leases;
     }
 
-    /// Passes all pairs to `consumer`.
+    /// Passes all key-values to `consumer`.
     void keyValues(Consumer<KeyValue> consumer) throws IOException {
         while (in.readBoolean()) {
             consumer.accept(keyValue());
         }
     }
 
-    /// Passes the pair after each change to `consumer`.
+    /// Passes the result of each change to `consumer`.
     void changes(Consumer<KeyValue> consumer) throws IOException {
         while (in.readBoolean()) {
             var keyValue = keyValue();
@@ -201,7 +201,7 @@ final class StateReader {
                 yield new LeaseResult(revision, ttlMillis);
             }
             case 'x' -> new Rejected(revision, problem(data.readUTF()));
-            default -> throw new IOException("the snapshot holds an answer of an unknown kind");
+            default -> throw new IOException("the snapshot contains a response of an unknown type");
         };
     }
 
@@ -209,7 +209,8 @@ final class StateReader {
         try {
             return Problem.valueOf(name);
         } catch (IllegalArgumentException unknown) {
-            throw new IOException("the snapshot holds the unknown answer " + name, unknown);
+            throw new IOException(
+                    "the snapshot contains a response with the unknown error " + name, unknown);
         }
     }
 

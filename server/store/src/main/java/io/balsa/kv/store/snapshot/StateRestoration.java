@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 
-/// Brings a store to the state of a snapshot.
+/// Restores a store from a snapshot.
 public final class StateRestoration {
     private StateRestoration() {}
 
@@ -41,7 +41,7 @@ public final class StateRestoration {
             restored.finish(header.revisions(), header.leases());
             return header;
         } catch (RuntimeException corrupt) {
-            throw new IOException("the snapshot makes no sense: " + corrupt, corrupt);
+            throw new IOException("the snapshot is corrupt: " + corrupt, corrupt);
         }
     }
 

@@ -56,19 +56,19 @@ final class StateWriter {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /// What a pair in a list takes beside the bytes of its key and its value.
+    /// The encoded size of a key-value in a list, excluding its key and value.
     private static final int KEY_VALUE_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
 
     private final DataOutputStream data;
 
-    /// Collects the pairs of a list, because a stream takes a lock for each of their numbers.
+    /// Batches the key-values of a list, because the stream takes a lock for every field.
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
     StateWriter(OutputStream out) {
         data = new DataOutputStream(out);
     }
 
-    /// Begins a delta. Its header follows.
+    /// Starts a delta. Its header follows.
     ///
     /// @param before the revision that it continues
     void delta(long before) throws IOException {
@@ -98,7 +98,7 @@ final class StateWriter {
         AuthStateFormat.write(header.auth(), data);
     }
 
-    /// A list of pairs, or of changes.
+    /// Writes a list of key-values or changes.
     void list(Source keyValues) throws IOException {
         try {
             keyValues.forEach(this::next);

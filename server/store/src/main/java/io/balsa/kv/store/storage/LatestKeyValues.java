@@ -2,8 +2,10 @@ package io.balsa.kv.store.storage;
 
 import io.balsa.kv.store.model.KeyRange;
 
-/// The latest pairs at some moment, from which `HistoricalKeyValues` computes earlier states.
+/// The latest key-values at some point in time. Together with the history, they yield earlier
+/// revisions.
 public interface LatestKeyValues extends OrderedKeyValues {
-    /// The number of keys in a range that were not written after `revision`. Cheap if few were.
+    /// The number of keys in a range last modified at or before `revision`. Cheap if few were
+    /// modified later.
     long countUntil(long revision, KeyRange keys);
 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An [OrderedStore] in memory: a list of sorted runs.
+/// The in-memory engine: a list of sorted runs.
 ///
-/// A frozen copy shares the runs. A run that belongs to a frozen copy is copied before its first
-/// change; its generation says whether it does.
+/// Runs are copy-on-write. A frozen view shares them, and a run from an earlier generation is
+/// copied before its first change.
 public final class MemoryStore extends SortedRunList implements OrderedStore {
     private long size;
     private long bytes;
@@ -21,14 +21,14 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     /// The run where the latest search ended. A write often follows a read of the same key.
     private int latest;
 
-    /// Increased whenever the store is frozen. Runs of earlier generations must not be changed.
+    /// Incremented by each freeze. Runs of earlier generations are shared and immutable.
     private long generation;
 
-    /// The present pairs, if somebody asked for them since the latest change.
+    /// The cached frozen view; null after a change.
     private @Nullable View frozen;
 
-    /// The number of pairs and bytes before each run, computed when needed. A transaction may count
-    /// a thousand ranges.
+    /// Prefix sums of keys and bytes per run, computed lazily. A transaction may count a thousand
+    /// ranges.
     private long[] keysBefore = {};
 
     private long[] bytesBefore = {};
@@ -101,7 +101,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         bytes += keyValue.bytes() - (overwritten == null ? 0 : overwritten.bytes());
         size += overwritten == null ? 1 : 0;
         if (run.isFull()) {
-            // Keys that come in order, as from a snapshot, fill the runs.
+            // Split at the end for sequential inserts, as from a snapshot, so that runs stay full.
             var last = run.size() - 1;
             var isAtEnd = index == runs.size() - 1 && run.slot(keyValue.key()) == last;
             runs.add(index + 1, run.split(isAtEnd ? last : run.size() / 2));
@@ -118,7 +118,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         }
     }
 
-    /// Runs that are completely in the range are dropped without looking at their pairs.
+    /// Runs that lie entirely in the range are dropped without visiting their keys.
     @Override
     public void removeAll(KeyRange keys) {
         if (keys.isSingle()) {
@@ -144,7 +144,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         join(first);
     }
 
-    /// Removes the pairs between two places of a run, and the run itself if it is empty then.
+    /// Removes the key-values between two slots of a run, and the run itself if it becomes empty.
     private void remove(int index, int from, int to) {
         frozen = null;
         isSummedUp = false;
@@ -198,7 +198,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         latest = 0;
     }
 
-    /// The run at `index`, ready to be changed.
+    /// The run at `index`, copied first if it is shared.
     private SortedRun own(int index) {
         var run = runs.get(index);
         if (run.generation() != generation) {

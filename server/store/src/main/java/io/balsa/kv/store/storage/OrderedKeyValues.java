@@ -6,7 +6,7 @@ import io.balsa.kv.store.model.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 
-/// Read access to pairs in the order of their keys.
+/// Read access to key-values in key order.
 public interface OrderedKeyValues {
     @Nullable KeyValue get(Bytes key);
 
@@ -16,19 +16,19 @@ public interface OrderedKeyValues {
     /// The bytes of all keys and values in a range. Cheap, however many there are.
     long bytes(KeyRange keys);
 
-    /// No pair that is not in the heap has more bytes. Any thread can ask.
+    /// An upper bound on the size of any key-value stored outside the heap. Thread-safe.
     default long largestKeyValueOnDisk() {
         return 0;
     }
 
-    /// Passes the pairs of a range to `visitor` in ascending order. The visitor must not change the
-    /// store.
+    /// Passes the key-values in a range to `visitor` in ascending order. The visitor must not
+    /// modify the store.
     void scan(KeyRange keys, Visitor visitor);
 
-    /// Receives pairs one by one.
+    /// Visits the key-values of a scan.
     @FunctionalInterface
     interface Visitor {
-        /// Returns true to get the next one.
+        /// Returns true to continue.
         boolean visit(KeyValue keyValue);
     }
 }

@@ -5,32 +5,31 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.StateHash;
 
-/// The latest pair of each key, in the order of the keys. Not thread-safe.
+/// A storage engine: the latest key-value of each key, in key order. Not thread-safe.
 public interface OrderedStore extends LatestKeyValues {
-    /// Puts `keyValue`, and replaces the pair with the same key.
+    /// Inserts a key-value, replacing any with the same key.
     void put(KeyValue keyValue);
 
-    /// Removes the pair with this key, if there is one.
+    /// Removes the key, if it exists.
     void remove(Bytes key);
 
-    /// Removes all pairs of a range.
+    /// Removes all keys in a range.
     void removeAll(KeyRange keys);
 
-    /// The number of all pairs. Costs nothing.
+    /// The number of keys. O(1).
     long size();
 
-    /// Bytes of all keys and values. Costs nothing.
+    /// Bytes of all keys and values. O(1).
     long bytes();
 
-    /// A digest of all pairs: the sum of their [StateHash]es. It is always up to date and costs
-    /// nothing.
+    /// A digest of all key-values: the sum of their [StateHash]es. Maintained incrementally, so
+    /// O(1).
     long digest();
 
-    /// All present pairs in ascending order of their keys. Later changes do not affect them. Cheap,
-    /// and readable by any thread.
+    /// A point-in-time view that later changes do not affect. Cheap, and readable on any thread.
     LatestKeyValues freeze();
 
-    /// Are the pairs in the heap? Then it costs nothing to keep one of them elsewhere, too.
+    /// Whether the key-values are on the heap, so that a second reference to one costs no memory.
     boolean isInMemory();
 
     /// Removes everything.

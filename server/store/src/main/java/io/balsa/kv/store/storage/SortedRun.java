@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// Pairs with neighbouring keys, in order.
+/// A sorted run of adjacent key-values.
 final class SortedRun {
     private static final int KEYS_MAX = 512;
 
@@ -23,10 +23,10 @@ final class SortedRun {
     private long bytes;
     private long digest;
 
-    /// No pair in this run was written later.
+    /// An upper bound on the mod revisions in this run.
     private long newestRevision;
 
-    /// Where the latest search ended. Only a hint: other threads may search at the same time.
+    /// Where the last search ended. Only a hint, since other threads may search concurrently.
     private int latest;
 
     /// @param generation the store's generation in which the run may be changed
@@ -38,7 +38,7 @@ final class SortedRun {
         return generation;
     }
 
-    /// The same pairs in a run that may be changed in another generation.
+    /// A copy that is writable in another generation.
     SortedRun copy(long generation) {
         var copy = new SortedRun(generation);
         copy.append(this);
@@ -55,12 +55,12 @@ final class SortedRun {
         return bytes;
     }
 
-    /// The sum of the hashes of its pairs.
+    /// The sum of the hashes of its key-values.
     long digest() {
         return digest;
     }
 
-    /// The bytes of all keys and values before a place.
+    /// The bytes of all keys and values before a slot.
     long bytesBefore(int slot) {
         var sum = 0L;
         for (var i = 0; i < slot; i++) {
@@ -69,7 +69,7 @@ final class SortedRun {
         return sum;
     }
 
-    /// The number of pairs between two places that were not written after `revision`.
+    /// The number of keys between two slots last modified at or before `revision`.
     int countUntil(long revision, int from, int to) {
         if (newestRevision <= revision) {
             return to - from;
@@ -89,7 +89,7 @@ final class SortedRun {
         return requireNonNull(keyValues[slot]);
     }
 
-    /// Are all its keys after this one?
+    /// Whether all its keys sort after this one.
     boolean isAfter(Bytes key) {
         return compare(0, key) > 0;
     }
@@ -99,7 +99,7 @@ final class SortedRun {
         return has(key, slot) ? at(slot) : null;
     }
 
-    /// Puts a pair in its place. Returns the replaced pair, if any.
+    /// Inserts a key-value in order. Returns the one it replaced, if any.
     @Nullable KeyValue put(KeyValue keyValue) {
         var slot = slot(keyValue.key());
         var overwritten = has(keyValue.key(), slot) ? at(slot) : null;
@@ -119,7 +119,7 @@ final class SortedRun {
         return overwritten;
     }
 
-    /// Removes the pairs between two places.
+    /// Removes the key-values between two slots.
     void remove(int from, int to) {
         for (var i = from; i < to; i++) {
             bytes -= at(i).bytes();
@@ -130,14 +130,14 @@ final class SortedRun {
         cut(size - (to - from));
     }
 
-    /// Removes everything after the first `rest` places.
+    /// Truncates the run to `rest` slots.
     private void cut(int rest) {
         Arrays.fill(keys, rest, size, null);
         Arrays.fill(keyValues, rest, size, null);
         size = rest;
     }
 
-    /// Keeps the first `left` pairs, and returns the others.
+    /// Keeps the first `left` key-values and returns the rest.
     SortedRun split(int left) {
         var rest = new SortedRun(generation);
         rest.size = size - left;
@@ -154,12 +154,12 @@ final class SortedRun {
         return rest;
     }
 
-    /// Would both runs together fill at most half a run?
+    /// Whether both runs together would fill at most half a run.
     boolean hasCapacityFor(SortedRun next) {
         return size + next.size <= KEYS_MAX / 2;
     }
 
-    /// Adds the pairs of the next run at the end.
+    /// Appends the key-values of the next run.
     void append(SortedRun next) {
         System.arraycopy(next.keys, 0, keys, size, next.size);
         System.arraycopy(next.keyValues, 0, keyValues, size, next.size);
@@ -169,9 +169,9 @@ final class SortedRun {
         digest += next.digest;
     }
 
-    /// The place of the first key that is not before `key`, or the size if there is none.
+    /// The slot of the first key at or after `key`, or the size if there is none.
     int slot(Bytes key) {
-        // A write follows the read of its key, and a snapshot has one key after the other.
+        // Start at the hint: a write follows the read of its key, and snapshots insert in order.
         var hint = Math.min(latest, size);
         var isLater = hint < size && compare(hint, key) < 0;
         var low = isLater ? hint + 1 : 0;

@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// A list of sorted runs, each with some hundred pairs, and how to search it.
+/// A searchable list of sorted runs, each with a few hundred key-values.
 ///
-/// A search halves its way to the run and then through it. Counting a range adds up the sizes of
-/// the runs between its ends, which a tree of single pairs cannot do: that is what makes the count
-/// that each range answer carries cheap.
+/// A lookup is a binary search for the run and another within it. Counting a range sums the sizes
+/// of the runs between its ends, which a tree of single entries cannot do. This keeps the count in
+/// every range response cheap.
 abstract class SortedRunList implements LatestKeyValues {
-    /// In the order of their keys, none of them empty.
+    /// In key order; none is empty.
     final List<SortedRun> runs;
 
     SortedRunList(List<SortedRun> runs) {
         this.runs = runs;
     }
 
-    /// The number of all pairs.
+    /// The number of keys.
     public abstract long size();
 
     /// Bytes of all keys and values.
@@ -102,7 +102,7 @@ abstract class SortedRunList implements LatestKeyValues {
         return keysBefore(index) + runs.get(index).slot(key);
     }
 
-    /// The number of pairs in all runs before one.
+    /// The number of keys in the runs before `index`.
     long keysBefore(int index) {
         var count = 0L;
         for (var i = 0; i < index; i++) {
@@ -120,7 +120,7 @@ abstract class SortedRunList implements LatestKeyValues {
         return bytesBefore(index) + run.bytesBefore(run.slot(key));
     }
 
-    /// The bytes of the pairs in all runs before one.
+    /// The bytes of keys and values in the runs before `index`.
     long bytesBefore(int index) {
         var bytes = 0L;
         for (var i = 0; i < index; i++) {
@@ -129,7 +129,7 @@ abstract class SortedRunList implements LatestKeyValues {
         return bytes;
     }
 
-    /// The run in which `key` is or belongs: the last one that does not begin after it.
+    /// The run that holds or would hold `key`: the last one that does not start after it.
     int indexOfRun(Bytes key) {
         var low = 1;
         var high = runs.size();

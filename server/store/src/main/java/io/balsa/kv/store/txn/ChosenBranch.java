@@ -18,12 +18,12 @@ import java.util.List;
 ///
 /// @param inner the branches of the nested transactions among `operations`, in order
 record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBranch> inner) {
-    /// Comparing this many bytes of values takes as long as looking at another key.
+    /// Comparing this many value bytes costs as much as visiting one key.
     static final int KEY_BYTES = 256;
 
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 
-    /// Meaningless if `budget` was not enough.
+    /// The result is undefined if `budget` is exhausted.
     static ChosenBranch of(Txn txn, OrderedKeyValues keyValues, WorkBudget budget) {
         var succeeded =
                 txn.compares().stream().allMatch(compare -> holds(compare, keyValues, budget));
@@ -37,7 +37,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         return new ChosenBranch(succeeded, operations, inner);
     }
 
-    /// The operations to carry out, without the transactions that contain them.
+    /// The operations to execute, with nested transactions flattened.
     List<Operation> path() {
         var path = new ArrayList<Operation>();
         var ahead = inner.iterator();
@@ -51,7 +51,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         return path;
     }
 
-    /// The largest cost of evaluating a compare, in keys.
+    /// The worst-case cost of evaluating a compare, in keys.
     static long cost(Compare compare, OrderedKeyValues keyValues) {
         var count = keyValues.count(compare.keys());
         return 1
@@ -70,7 +70,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         return budget.chargeKeys(1) && visitor.passed();
     }
 
-    /// The cost of comparing a pair, in keys.
+    /// The cost of comparing one key-value, in keys.
     private static long cost(Compare compare, KeyValue keyValue) {
         return switch (compare) {
             case OfNumber _ -> 1;
@@ -97,7 +97,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         };
     }
 
-    /// Looks for a pair for which a compare is false.
+    /// Searches for a key that fails the compare.
     private static final class CompareVisitor implements OrderedKeyValues.Visitor {
         private final Compare compare;
         private final WorkBudget budget;

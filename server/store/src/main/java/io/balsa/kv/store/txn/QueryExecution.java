@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 
-/// Carries out a read-only operation, on pairs that do not change meanwhile.
+/// Executes a read-only operation on a view that does not change during the call.
 public final class QueryExecution {
-    /// A query that looks at no more keys takes microseconds, so it can run where others wait.
+    /// A query that visits at most this many keys takes microseconds and may run on the apply
+    /// thread.
     static final long QUICK_KEYS_MAX = 1_024;
 
     private final ReadView view;
@@ -44,7 +45,7 @@ public final class QueryExecution {
         return problem == null ? result : new Rejected(view.revision(), problem);
     }
 
-    /// The latest changes of a key: see `KvStore.history`.
+    /// The latest changes of a key; see `KvStore.history`.
     public static KvResult history(MvccStore store, Bytes key, int changesMax, WorkLimits limits) {
         var changes = store.history(key, changesMax + 1);
         var more = changes.size() > changesMax;
@@ -55,7 +56,7 @@ public final class QueryExecution {
         return new RangeResult(store.revision(), some, more, some.size());
     }
 
-    /// Does a query look at few keys, whichever branches it takes? Cheap.
+    /// Whether a query visits few keys on every branch. Cheap.
     public static boolean isQuick(Operation query, ReadView view) {
         return fits(query, view, new WorkBudget(QUICK_KEYS_MAX, Long.MAX_VALUE));
     }

@@ -18,18 +18,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// Answers range queries.
+/// Executes range queries.
 final class RangeExecution {
-    /// Up to here, an estimate is not worth a lookup on disk.
+    /// Below this size, a better estimate is not worth a disk lookup.
     private static final int FEW_BYTES = 64 << 10;
 
     private RangeExecution() {}
 
-    /// The largest number of keys that an answer may have to read. Bytes that are compared or
-    /// loaded from disk count as keys, too. Cheap.
+    /// A cheap upper bound on the keys that a query reads. Bytes that are compared or loaded from
+    /// disk count as keys too.
     static long keysToRead(OrderedKeyValues keyValues, RangeQuery query) {
         if (keyValues instanceof HistoricalKeyValues past) {
-            // The pairs are counted first, and then returned. Their sizes are not known before.
+            // Keys are counted first and then returned. Their sizes are not known in advance.
             var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
             return keys
                     + keys * past.latest().largestKeyValueOnDisk() / ChosenBranch.KEY_BYTES
@@ -49,7 +49,8 @@ final class RangeExecution {
         return bytesToLoad(keyValues, query.keys(), keys);
     }
 
-    /// The most bytes that this member loads from disk to visit so many keys of a range.
+    /// An upper bound on the bytes that this member loads from disk to visit `keys` keys of a
+    /// range.
     static long bytesToLoad(OrderedKeyValues keyValues, KeyRange range, long keys) {
         var loaded = keys * keyValues.largestKeyValueOnDisk();
         return loaded <= FEW_BYTES ? loaded : Math.min(loaded, keyValues.bytes(range));
@@ -69,22 +70,22 @@ final class RangeExecution {
         return 1 + (endsAtLimit(query) ? Math.min(count, query.limit()) : count);
     }
 
-    /// With a filter, many pairs may have to be read before enough are found.
+    /// With a filter, many keys may have to be read before enough match.
     static boolean endsAtLimit(RangeQuery query) {
         return query.limit() > 0
                 && cutsBeforeSorting(query)
                 && query.filter().equals(RevisionFilter.NONE);
     }
 
-    /// Takes the largest possible cost of the answer from `budget`, without creating the answer. An
-    /// earlier revision costs more, because its keys must be read to count them.
+    /// Charges the worst-case cost of the query to `budget` without executing it. An earlier
+    /// revision costs more, because its keys must be read to be counted.
     ///
-    /// @param weight how much a key counts
+    /// @param weight the cost of one key
     static void reserve(
             OrderedKeyValues keyValues, RangeQuery query, int weight, WorkBudget budget) {
         var keys = keysToVisit(keyValues, query);
         if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
-            var _ = keyValues.count(query.keys()); // Takes each key that it reads from the budget.
+            var _ = keyValues.count(query.keys()); // Charges the budget for each key read.
         }
         if (!budget.chargeKeys(keys * weight) || query.projection() == Projection.COUNT) {
             return;
@@ -97,7 +98,7 @@ final class RangeExecution {
                         : keyValues.bytes(query.keys()));
     }
 
-    /// The bytes of the first pairs, up to the limit. Their keys are paid for already.
+    /// The bytes of the first key-values, up to the limit. Their keys are already charged.
     private static long bytes(OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
         var found = new long[2];
         keyValues.scan(
@@ -110,7 +111,7 @@ final class RangeExecution {
         return found[0];
     }
 
-    /// The answer. It is meaningless if `budget` was not enough.
+    /// Executes the query. The result is undefined if `budget` is exhausted.
     static RangeResult execute(
             OrderedKeyValues keyValues, RangeQuery query, long revision, WorkBudget budget) {
         var count = keyValues.count(query.keys());
@@ -131,7 +132,7 @@ final class RangeExecution {
         return new RangeResult(revision, page, more, count);
     }
 
-    /// The first pairs by key, sorted afterwards: one more than the limit, if there are that many.
+    /// The first `limit + 1` key-values by key, sorted afterwards.
     private static List<KeyValue> first(
             OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
         var found = new ArrayList<KeyValue>();
@@ -152,8 +153,7 @@ final class RangeExecution {
         return found;
     }
 
-    /// The first pairs in the requested order: one more than the limit, if there are that many. It
-    /// never holds more than these, so it sorts few pairs.
+    /// The first `limit + 1` key-values in the requested order, selected with a bounded heap.
     private static List<KeyValue> best(
             OrderedKeyValues keyValues, RangeQuery query, long limit, WorkBudget budget) {
         var order = order(query.sort());
@@ -179,8 +179,8 @@ final class RangeExecution {
         return found;
     }
 
-    /// What must be kept of a pair until the answer is made. The values of a store on disk may not
-    /// fit into memory.
+    /// The part of a key-value that must be retained for the response. The values of an on-disk
+    /// store may not fit in memory.
     private static KeyValue needed(RangeQuery query, KeyValue keyValue) {
         return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
                 ? keyValue.withoutValue()
@@ -191,7 +191,7 @@ final class RangeExecution {
         return query.projection() == Projection.KEYS ? keyValue.key().size() : keyValue.bytes();
     }
 
-    /// If the limit cuts before sorting, etcd sorts one pair more than the limit, and so do we.
+    /// When the limit applies before sorting, etcd sorts `limit + 1` keys, and so does Balsa.
     private static boolean cutsBeforeSorting(RangeQuery query) {
         return isInKeyOrder(query.sort())
                 || (query.sort().order() == Order.NONE
@@ -202,7 +202,7 @@ final class RangeExecution {
         return sort.by() == SortBy.KEY && sort.order() != Order.DESCENDING;
     }
 
-    /// If two pairs are equal in the sorted field, the lower key comes first.
+    /// Ties are broken by ascending key.
     private static Comparator<KeyValue> order(Sort sort) {
         Comparator<KeyValue> ascending =
                 switch (sort.by()) {

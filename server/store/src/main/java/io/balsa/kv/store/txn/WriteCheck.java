@@ -22,14 +22,13 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
-/// Checks a command against the content of a store and against its limits, without changing
-/// anything.
+/// Checks a command against the store's state and its work limits, without changing anything.
 ///
-/// @param isLive does the lease with this id exist?
+/// @param isLive whether the lease with this id exists and is not revoked
 /// @param readWeight see [WriteExecution]
 public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, int readWeight) {
 
-    /// Why a command would be refused, or null.
+    /// Why a command would be rejected, or null.
     public @Nullable Problem problem(Operation command) {
         if (command instanceof Txn txn) {
             var budget = WorkBudget.of(limits);
@@ -43,8 +42,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
         return problem(command, false);
     }
 
-    /// An upper bound for the keys that checking and applying a command looks at, whichever
-    /// branches it takes. Cheap.
+    /// A cheap upper bound on the keys visited to check and apply a command, on any branch.
     ///
     /// @param newKeys how many keys each compared range may gain before the command is applied
     public long keysMax(Operation command, long newKeys) {
@@ -52,8 +50,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             case Put _, DeleteRange _ -> 1;
             case RangeQuery query -> {
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
-                // Only the caller's member computes a large result, unless a session remembers it.
-                // But every member reads up to a limit, to find the size of the result.
+                // Only the caller's member computes a large result, unless a session stores it. But
+                // every member reads up to the query's limit to size the result.
                 yield readWeight == 1 && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
                         ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
                         : keys;
@@ -72,8 +70,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
         return branch.stream().mapToLong(each -> keysMax(each, newKeys)).sum();
     }
 
-    /// What speaks against a branch, given the store's content, or null. Of several problems, it
-    /// reports that of a write, like etcd.
+    /// Why the state rejects a branch, or null. Like etcd, it reports errors of writes before those
+    /// of reads.
     @Nullable Problem problem(ChosenBranch branch, WorkBudget budget) {
         if (budget.problem() != null) {
             return budget.problem();
@@ -91,7 +89,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 });
     }
 
-    /// Counts pairs in the answer that the transaction itself puts before it reads them.
+    /// Charges for key-values that the transaction itself puts and then reads.
     private static void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
         var puts = new ArrayList<Put>();
         for (var operation : path) {
@@ -109,9 +107,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
         }
     }
 
-    /// What speaks against an operation, given the store's content, or null.
+    /// Why the state rejects an operation, or null.
     ///
-    /// @param writes may the transaction change the store before this operation?
+    /// @param writes whether the operation is part of a transaction that writes
     private @Nullable Problem problem(Operation operation, boolean writes) {
         return switch (operation) {
             case Put put when writes -> firstOf(keyProblem(put), leaseProblem(put));
@@ -138,13 +136,13 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 : null;
     }
 
-    /// Counts the largest possible cost of an operation. All members count the same, also those
-    /// that will not compute the answer.
+    /// Charges the worst-case cost of an operation. All members charge the same, including those
+    /// that will not compute the response.
     private void reserve(Operation operation, WorkBudget budget) {
         var latest = view.latest();
         switch (operation) {
             case RangeQuery query when query.revision() > 0 -> {
-                // Also for the present revision: the transaction may write before it reads.
+                // Even for the current revision, because the transaction may write before it reads.
                 var past =
                         new HistoricalKeyValues(latest, view.history(), query.revision(), budget);
                 RangeExecution.reserve(past, query, readWeight, budget);

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out one command that keeps the `CommandRules`. First it checks the command against the
-/// store's content and its limits. Then it writes. Once it has begun to write, nothing can fail.
+/// Executes one command that satisfies the `CommandRules`. It checks the command against the state
+/// and its limits first, so nothing can fail once it starts writing.
 public final class WriteExecution {
     private final MvccStore store;
     private final long before;
@@ -45,7 +45,7 @@ public final class WriteExecution {
         return problem == null ? runSimple(command) : new Rejected(before, problem);
     }
 
-    /// Why [#run] would refuse a command, or null. Changes nothing.
+    /// Why [#run] would reject a command, or null. Changes nothing.
     public @Nullable Problem problem(Operation command) {
         return check.problem(command);
     }
@@ -69,7 +69,7 @@ public final class WriteExecution {
             case Put put -> put(put);
             case DeleteRange delete -> delete(delete);
             case RangeQuery query -> range(query);
-            case Txn _ -> throw new IllegalArgumentException("a transaction is not simple");
+            case Txn _ -> throw new IllegalArgumentException("unexpected transaction");
         };
     }
 

@@ -34,20 +34,21 @@ import java.util.List;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/// A RocksDB database with pairs. It survives no restart, so it has no write-ahead log.
+/// A RocksDB database of key-values. It is discarded on restart, so it has no WAL.
 ///
-/// A value is stored as createRevision, modRevision, version, lease (8 bytes each), place (4) and
-/// the value itself.
+/// A value is stored as createRevision, modRevision, version, lease (8 bytes each), subRevision (4)
+/// and the value itself.
 final class KeyValueDatabase implements AutoCloseable {
     private static final int HEADER_BYTES = 4 * Long.BYTES + Integer.BYTES;
     private static final int CACHE_BYTES = 64 << 20;
     private static final int BUFFER_BYTES = 32 << 20;
     private static final double FILTER_BITS = 10;
 
-    /// Writes go on in the others while one is written to a busy disk.
+    /// Writes continue in the other memtables while one is flushed to a busy disk.
     private static final int BUFFERS = 4;
 
-    /// Files reach the disk in such pieces, so that a sync of the Raft log waits for little.
+    /// Files are synced in chunks of this size, so that an fsync of the Raft log is not delayed for
+    /// long.
     private static final int SYNC_BYTES = 1 << 20;
 
     private final Cleaner cleaner = Cleaner.create();
@@ -56,8 +57,8 @@ final class KeyValueDatabase implements AutoCloseable {
     private final ReadOptions reading;
     private final RocksDB rocks;
 
-    /// Shared by those who use the database. Closing it needs the lock for itself alone, because
-    /// RocksDB would crash the process otherwise.
+    /// Operations hold the read lock and `close` holds the write lock, because using a closed
+    /// RocksDB crashes the process.
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
     private boolean isClosed;
@@ -103,15 +104,15 @@ final class KeyValueDatabase implements AutoCloseable {
         }
     }
 
-    /// What a failing disk lets fail.
+    /// A RocksDB call that may fail with a disk error.
     @FunctionalInterface
     private interface RocksCall<T extends @Nullable Object> {
         T run() throws RocksDBException;
     }
 
-    /// Keeps the database open meanwhile.
+    /// Runs a call while holding the database open.
     ///
-    /// @throws UncheckedIOException when the disk fails or is full; the member stops then
+    /// @throws UncheckedIOException if the disk fails or is full, which stops the member
     private <T extends @Nullable Object> T use(RocksCall<T> call) {
         lock.readLock().lock();
         try {
@@ -127,7 +128,7 @@ final class KeyValueDatabase implements AutoCloseable {
         }
     }
 
-    /// @param view null for the present
+    /// @param view null for the latest state
     @Nullable KeyValue get(Bytes key, @Nullable View view) {
         try {
             var value = use(() -> rocks.get(options(view), key.array()));
@@ -207,10 +208,10 @@ final class KeyValueDatabase implements AutoCloseable {
         return sum[0];
     }
 
-    /// Looks at the pair where an iterator stands.
+    /// Visits the entry at an iterator's position.
     @FunctionalInterface
     private interface Step {
-        /// Returns true to go on.
+        /// Returns true to continue.
         boolean visit(byte[] key, RocksIterator iterator);
     }
 
@@ -232,7 +233,7 @@ final class KeyValueDatabase implements AutoCloseable {
         });
     }
 
-    /// The pairs as they are now. RocksDB keeps them until nobody refers to the moment any more.
+    /// Takes a RocksDB snapshot, which is released when the view is garbage-collected.
     View freeze() {
         return use(() -> {
             var view = new View(rocks.getSnapshot());
@@ -241,7 +242,7 @@ final class KeyValueDatabase implements AutoCloseable {
         });
     }
 
-    /// The pairs at one moment.
+    /// A point-in-time view.
     static final class View {
         private final Snapshot snapshot;
         private final ReadOptions options;

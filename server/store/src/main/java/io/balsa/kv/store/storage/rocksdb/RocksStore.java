@@ -15,26 +15,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An [OrderedStore] in RocksDB, for data that does not fit into memory.
+/// The RocksDB storage engine, for data that does not fit in memory.
 ///
-/// In memory there is a list of sections: where each begins, and how much is in it. So counting a
-/// range reads only the sections at its ends.
+/// An in-memory index divides the keys into sections and records the start and size of each, so
+/// counting a range reads only the sections at its ends.
 public final class RocksStore extends SectionList implements OrderedStore, AutoCloseable {
     private final KeyValueDatabase database;
     private long size;
     private long bytes;
     private long digest;
 
-    /// Of all pairs so far, also those that are gone.
+    /// The maximum over all key-values ever stored, including removed ones.
     private volatile long largestKeyValue;
 
-    /// The present pairs, if somebody asked for them since the latest change.
+    /// The cached frozen view; null after a change.
     private @Nullable View frozen;
 
-    /// The pair that was read last. A write often follows a read of the same key.
+    /// The key-value read last. A write often follows a read of the same key.
     private @Nullable KeyValue latest;
 
-    /// No key is after this one. A snapshot has its keys in order, so they need not be looked for.
+    /// An upper bound on all keys. It saves a lookup for each key of a snapshot, which is sorted.
     private Bytes greatest = Bytes.EMPTY;
 
     private RocksStore(KeyValueDatabase database) {
@@ -42,7 +42,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         this.database = database;
     }
 
-    /// Creates an empty store. It is of no use after a restart.
+    /// Creates an empty store. Its files cannot be reopened after a restart.
     ///
     /// @param directory empty or missing
     public static RocksStore create(Path directory, boolean compresses) throws IOException {
@@ -113,7 +113,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         }
         if (keyValue.key().compareTo(greatest) > 0) {
             greatest = keyValue.key();
-            if (sections.getLast().isHalfFull()) { // To split it later, it would have to be read.
+            if (sections.getLast().isHalfFull()) { // Splitting it later would require reading it.
                 sections.add(Section.beginningAt(greatest));
             }
         }
@@ -125,7 +125,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         }
     }
 
-    /// Takes a pair that is overwritten or removed off all sums.
+    /// Subtracts an overwritten or removed key-value from all totals.
     private void discount(KeyValue old) {
         size--;
         bytes -= old.bytes();
@@ -175,7 +175,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         }
     }
 
-    /// Joins small sections from one on, as far as `keys` reach.
+    /// Merges small sections, from `first` to the end of `keys`.
     private void join(int first, KeyRange keys) {
         var index = Math.max(first, 1);
         while (index < sections.size()
@@ -213,7 +213,7 @@ public final class RocksStore extends SectionList implements OrderedStore, AutoC
         database.close();
     }
 
-    /// The pairs at one moment.
+    /// A point-in-time view.
     private static final class View extends SectionList {
         private final KeyValueDatabase database;
         private final KeyValueDatabase.View view;

@@ -3,10 +3,10 @@ package io.balsa.kv.store.storage.rocksdb;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 
-/// How much is in a section of the pairs. It ends where the next one begins.
+/// The size of a section of the key space. A section ends where the next one starts.
 ///
-/// @param first no key of the section is before this one
-/// @param newest no pair of the section is newer than this revision
+/// @param first a lower bound on its keys
+/// @param newest an upper bound on its mod revisions
 record Section(Bytes first, long size, long bytes, long newest) {
     private static final int KEYS_MAX = 256;
 

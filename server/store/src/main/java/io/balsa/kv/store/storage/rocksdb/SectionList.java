@@ -7,26 +7,25 @@ import io.balsa.kv.store.storage.LatestKeyValues;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// Pairs in sections, and how to count them.
+/// Counts keys and bytes in ranges, using per-section totals.
 abstract class SectionList implements LatestKeyValues {
-    /// Stands for a section that must be read.
+    /// Marks a section that must be read.
     private static final long UNKNOWN = -1;
 
-    /// In the order of their keys. The first one begins before all keys.
+    /// In key order. The first one starts before all keys.
     final List<Section> sections;
 
     SectionList(List<Section> sections) {
         this.sections = sections;
     }
 
-    /// Passes the revision and the size of each pair of a range to `measure`, and adds up what it
-    /// returns. Does not read the values.
+    /// Sums `measure` over the key-values in a range, without reading the values.
     abstract long measure(KeyRange keys, KeyValueMeasure measure);
 
-    /// What a pair contributes to a sum.
+    /// A quantity to sum over key-values.
     @FunctionalInterface
     interface KeyValueMeasure {
-        /// What one pair contributes.
+        /// The contribution of one key-value.
         ///
         /// @param bytes of key and value
         long of(long modRevision, long bytes);
@@ -85,7 +84,7 @@ abstract class SectionList implements LatestKeyValues {
                 : KeyRange.from(first);
     }
 
-    /// The keys of a section that are in `keys`, too.
+    /// The intersection of a section with `keys`.
     private KeyRange common(int index, KeyRange keys) {
         var range = range(index);
         var first = range.key().compareTo(keys.key()) < 0 ? keys.key() : range.key();
@@ -95,7 +94,7 @@ abstract class SectionList implements LatestKeyValues {
         return new KeyRange(first, isClipped ? keys.end() : range.end());
     }
 
-    /// The section in which `key` is or belongs.
+    /// The section that holds or would hold `key`.
     final int indexOfSection(Bytes key) {
         var low = 1;
         var high = sections.size();
