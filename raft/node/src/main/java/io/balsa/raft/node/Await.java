@@ -13,19 +13,19 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// Waits until this member is in a certain state. Each method returns a future of the first state
-/// that meets the condition.
+/// Waits for this member to reach a state. Each method returns a future of the first state that
+/// meets the condition.
 ///
-/// Conditions are checked whenever the state changes, and no thread waits. If the condition is not
-/// met in time, the future fails with [RaftException.TimedOut], which contains the last state. If
-/// the member ends, it fails with [RaftException.Stopped]. If 4,096 futures are waiting already
-/// (`waitsMax`), it fails at once with [RaftException.Overloaded]. Callbacks on these futures may
-/// take long, or wait for the member.
+/// Conditions are checked on every state change; no thread blocks. The future fails with
+/// [RaftException.TimedOut], which contains the last state, if the timeout expires; with
+/// [RaftException.Stopped] if the member stops; and immediately with [RaftException.Overloaded] if
+/// 4,096 futures are already pending (`waitsMax`). Callbacks on these futures may block, even on
+/// this member.
 ///
-/// The state may have changed again when you read it. Only values that never decrease, such as the
-/// commit index, are still valid.
+/// The state may already have changed when you read it. Only monotonic values, such as the commit
+/// index, are still valid.
 public final class Await {
-    /// More than anybody should need, and few enough to check all of them in every turn.
+    /// High enough for any application, low enough to check all waits in every loop iteration.
     static final int WAITING_MAX = 4_096;
 
     private final RunningMember<?> runningMember;
@@ -37,7 +37,7 @@ public final class Await {
         this.requests = requests;
         var limit =
                 new QueueBudget.Limit(
-                        "callers wait for a state of this member", "waitsMax", WAITING_MAX);
+                        "callers waiting for a member state", "waitsMax", WAITING_MAX);
         waiting = new QueueBudget(limit, limit);
     }
 
@@ -46,13 +46,15 @@ public final class Await {
         return until("a leader", state -> state.leader() != null, within);
     }
 
-    /// Waits until `leader` is known to lead.
+    /// Waits until `leader` is known to be the leader.
     public CompletableFuture<RaftState> leader(MemberId leader, Duration within) {
         return until(
-                "member " + leader + " to lead", state -> leader.equals(state.leader()), within);
+                "member " + leader + " to become leader",
+                state -> leader.equals(state.leader()),
+                within);
     }
 
-    /// Waits until this member has this role. Use [Role.Leader] to wait until it leads.
+    /// Waits until this member has this role. Use [Role.Leader] to wait for leadership.
     public CompletableFuture<RaftState> role(Class<? extends Role> role, Duration within) {
         return until(
                 "the role " + role.getSimpleName(), state -> role.isInstance(state.role()), within);
@@ -116,8 +118,8 @@ public final class Await {
                 within);
     }
 
-    /// Waits until the state machine has applied everything that was committed in the group when
-    /// this was called. After a restart, local reads are then as recent as they were before it.
+    /// Waits until the state machine has applied everything that the group had committed at the
+    /// time of the call. After a restart, local reads are then at least as recent as before it.
     public CompletableFuture<RaftState> recovered(Duration within) {
         return new ReadBarrier(
                         this,

@@ -14,12 +14,12 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// Checks that a [StateMachine] and its member keep the contract: entries arrive in order, and the
-/// state machine does not change memory that is not its own. A violation is a [ContractViolation]
-/// that names the rule.
+/// Verifies the contract between a [StateMachine] and its member: entries arrive in order, and the
+/// state machine does not modify memory that it does not own. A violation throws a
+/// [ContractViolation] that names the rule.
 ///
-/// It computes two checksums for each command, so it is cheap enough for production. It cannot
-/// check whether the state machine is deterministic; `StateMachineContract` in `raft-testkit` does.
+/// It computes two checksums per command, which is cheap enough for production. It cannot check
+/// that the state machine is deterministic; `StateMachineContract` in `raft-testkit` does.
 public final class CheckedStateMachine<R> implements StateMachine<R> {
     private static final String CONTRACT = "StateMachine";
 
@@ -30,7 +30,7 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
     private final PayloadChecksum checksum = new PayloadChecksum();
     private EntryId last = EntryId.NONE;
 
-    /// Checks `machine` from now on.
+    /// Wraps `machine`.
     public CheckedStateMachine(StateMachine<R> machine) {
         this.machine = machine;
     }
@@ -48,14 +48,14 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
             var before = last;
             check(
                     id.index() > before.index() && id.term() >= before.term(),
-                    "commands come in the order of the log, each once",
+                    "commands arrive in log order, exactly once",
                     () -> "%s after %s".formatted(id, before));
             var sum = checksum.of(command);
             var result = machine.apply(id, command.duplicate());
             check(
                     checksum.of(command) == sum,
-                    "a command's bytes stay as they are: the log and the wire share them",
-                    () -> "those of %s changed".formatted(id));
+                    "a command's bytes are not modified: the log and the transport" + " share them",
+                    () -> "the bytes of %s changed".formatted(id));
             last = id;
             return result;
         } finally {
@@ -84,7 +84,7 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
             check(
                     openView.get() == null,
                     "one view is open at a time",
-                    () -> "another was asked for at " + last);
+                    () -> "a second view was requested at " + last);
             var view = taken.get();
             if (view == null) {
                 return null;
@@ -102,7 +102,7 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
         lane.enter();
         try {
             machine.restore(in);
-            last = EntryId.NONE; // What is restored does not say what it covers.
+            last = EntryId.NONE; // The stream does not say which entries it covers.
         } finally {
             lane.leave();
         }
@@ -127,7 +127,7 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
                     last.equals(EntryId.NONE)
                             || applied.equals(EntryId.NONE)
                             || applied.index() <= last.index(),
-                    "a machine has applied no more than it was given",
+                    "a state machine has applied no more than it was given",
                     () -> "%s after %s".formatted(applied, last));
             if (last.equals(EntryId.NONE)) {
                 last = applied;
@@ -151,7 +151,10 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
         }
 
         private void checkUsable() {
-            check(!isClosed, "a view is closed once, after its last use", () -> "that of " + of);
+            check(
+                    !isClosed,
+                    "a view is closed once, after its last use",
+                    () -> "the view of " + of);
         }
 
         @Override

@@ -2,14 +2,14 @@ package io.balsa.raft.node;
 
 /// What a read guarantees.
 public enum Consistency {
-    /// Sees every write that was answered before the read began, by any member (Raft thesis §6.4).
-    /// Costs one round of messages to a quorum, which all waiting reads share.
+    /// Sees every write that any member acknowledged before the read began (Raft thesis §6.4).
+    /// Costs one round trip to a quorum, shared by all pending reads.
     LINEARIZABLE,
-    /// The same guarantee as [#LINEARIZABLE], without messages: the leader answers alone while it
-    /// can rely on its followers not to elect another leader. This needs clocks that differ in
-    /// speed by at most [io.balsa.raft.core.RaftOptions#clockDriftMax()] (Raft thesis §6.4.1).
-    /// Without that option, a quorum is asked.
+    /// The same guarantee as [#LINEARIZABLE] without a round trip: the leader serves the read
+    /// locally while its lease guarantees that no other leader can be elected. Requires clock drift
+    /// of at most [io.balsa.raft.core.RaftOptions#clockDriftMax()] (Raft thesis §6.4.1). Without
+    /// that option, it falls back to a quorum read.
     LEASE,
-    /// Sees what this member has applied, which may be out of date. Works without a leader.
+    /// Sees what this member has applied, which may be stale. Works without a leader.
     LOCAL
 }

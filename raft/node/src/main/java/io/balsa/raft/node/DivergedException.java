@@ -1,8 +1,8 @@
 package io.balsa.raft.node;
 
-/// A majority of the group has applied other entries than this member, or has another state. The
-/// member has stopped, and its log cannot be opened again. The message says where they differ, and
-/// what to do.
+/// This member's applied entries or state differ from those of a majority of the group. The member
+/// has stopped, and its log cannot be reopened. The message describes the difference and the
+/// remedy.
 public final class DivergedException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 

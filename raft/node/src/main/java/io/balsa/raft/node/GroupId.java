@@ -1,7 +1,7 @@
 package io.balsa.raft.node;
 
-/// The id of a group, if several share a process and its connections.
+/// Identifies a Raft group among those that share a process and its connections.
 public record GroupId(long value) {
-    /// The group of a process with only one.
+    /// The default, for a process with a single group.
     public static final GroupId FIRST = new GroupId(1);
 }

@@ -26,17 +26,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Changes the members of the group, and its leader.
+/// Changes the group's membership and transfers leadership.
 ///
-/// Every member takes changes, and forwards them to the leader. Each is made once. If no answer
-/// comes from the leader, it fails with [RaftException.OutcomeUnknown]: look at the membership,
-/// then ask again.
+/// Any member accepts a change and forwards it to the leader, which executes it at most once. If
+/// the leader does not respond, the change fails with [RaftException.OutcomeUnknown]: check the
+/// membership before retrying.
 ///
-/// [#transferLeadershipIfLeader] is for the leader alone. Other members refuse with
+/// [#transferLeadershipIfLeader] is not forwarded: other members fail it with
 /// [RaftException.ChangeRejected], which names the leader and its address if known. [#bootstrap]
-/// and [#vouchForThisMember] concern the member on which they are called, and need no leader.
+/// and [#vouchForThisMember] act on the local member and need no leader.
 public final class GroupMembership {
-    /// Ends when the disk answers or the member stops.
+    /// The wait ends when the write completes or the member stops.
     private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
 
     private final RunningMember<?> runningMember;
@@ -47,13 +47,12 @@ public final class GroupMembership {
         this.await = await;
     }
 
-    /// Creates a group with this first membership. Call it on one of its voters, or on several with
-    /// the same membership. If members get different memberships, they create different groups.
+    /// Bootstraps a group with this initial membership. Call it on one of its voters, or on several
+    /// with the same membership. Members that get different memberships create different groups.
     ///
-    /// Completes when the membership is on this member's disk. From then on it campaigns, and a
-    /// crash does not make it forget the group. To wait for a leader, use [Await#leader]. Fails
-    /// with [RaftException.ChangeRejected] if this member already belongs to a group, or is not a
-    /// voter of `first`.
+    /// Completes when the membership is durable on this member, which then starts campaigning. To
+    /// wait for a leader, use [Await#leader]. Fails with [RaftException.ChangeRejected] if this
+    /// member already belongs to a group, or is not a voter of `first`.
     public CompletableFuture<RaftState> bootstrap(Membership first) {
         MembershipFormat.checkAddresses(first.addresses());
         var begun = new CompletableFuture<Void>();
@@ -63,27 +62,27 @@ public final class GroupMembership {
         }
         return begun.thenCompose(_ ->
                 await.until(
-                        "the first membership to be on disk",
+                        "the initial membership to be durable",
                         state -> state.log().durableIndex() > 0,
                         FOR_EVER));
     }
 
-    /// Changes the membership, whatever it is now. See [#change(MembershipChange, EntryId)].
+    /// Changes the membership unconditionally. See [#change(MembershipChange, EntryId)].
     public CompletableFuture<MembershipEntry> change(MembershipChange change) {
         return request(change, null);
     }
 
-    /// Changes the membership. One change can replace any voters by any others, with joint
-    /// consensus (§6). The future completes with the final membership and its entry, when that is
+    /// Changes the membership. One change can replace any set of voters with any other, using joint
+    /// consensus (§6). The future completes with the final membership and its entry once that is
     /// committed.
     ///
     /// Fails with [RaftException.ChangeRejected] and a reason if the change is unsafe or
     /// impossible. If the reason is [io.balsa.raft.core.ChangeRejection.LeadershipLost], the next
-    /// leader may still complete the change: look at the state, then ask again.
+    /// leader may still complete the change: check the state before retrying.
     ///
-    /// @param expected the entry of the membership that you looked at; if the membership has
-    ///   changed since, the change is refused (compare-and-set)
-    /// @throws IllegalArgumentException when an address is longer than 65,535 bytes
+    /// @param expected the entry of the membership that you read; the change is rejected if the
+    ///   membership has changed since (compare-and-set)
+    /// @throws IllegalArgumentException if an address is longer than 65,535 bytes
     public CompletableFuture<MembershipEntry> change(MembershipChange change, EntryId expected) {
         return request(change, expected);
     }
@@ -106,11 +105,11 @@ public final class GroupMembership {
         return answer;
     }
 
-    /// Adds a learner: a member that receives the log and does not vote. Wait until it is up to
-    /// date ([#awaitCaughtUp]) before you make it a voter.
+    /// Adds a learner: a member that receives the log but does not vote. Wait for it to catch up
+    /// ([#awaitCaughtUp]) before promoting it.
     ///
-    /// @param address its address for other members, in the transport's format
-    /// @param autoPromote does the leader make it a voter as soon as it is up to date?
+    /// @param address its peer address, in the transport's format
+    /// @param autoPromote whether the leader promotes it to voter once it has caught up
     public CompletableFuture<MembershipEntry> addLearner(
             MemberId member, String address, boolean autoPromote) {
         return change(
@@ -118,9 +117,8 @@ public final class GroupMembership {
                         new TreeMap<>(Map.of(member, address)), autoPromote));
     }
 
-    /// Removes a voter or learner. Its id is never used again. To replace a voter, use
-    /// [ReplaceVoters][io.balsa.raft.core.MembershipChange.ReplaceVoters] instead, which is one
-    /// change.
+    /// Removes a voter or learner. Its id is never reused. To replace a voter in a single change,
+    /// use [ReplaceVoters][io.balsa.raft.core.MembershipChange.ReplaceVoters] instead.
     public CompletableFuture<MembershipEntry> remove(MemberId member) {
         var members = new TreeSet<>(Set.of(member));
         return change(
@@ -130,22 +128,21 @@ public final class GroupMembership {
                                 new MembershipChange.RemoveLearners(members))));
     }
 
-    /// Changes the address of `member`. It must be the same member with its data. Start it there
-    /// first.
+    /// Changes the address of `member`. Start the member at the new address first, with its data.
     ///
-    /// @param address its address for other members, in the transport's format
+    /// @param address its peer address, in the transport's format
     public CompletableFuture<MembershipEntry> move(MemberId member, String address) {
         return change(new MembershipChange.SetAddress(member, address));
     }
 
     /// Waits until `member` is at most `lagEntriesMax` entries behind the end of the leader's log.
     ///
-    /// Fails with [RaftException.ChangeRejected] as soon as waiting makes no sense: if the leader
-    /// stops leading ([io.balsa.raft.core.ChangeRejection.LeadershipLost]), or if the group does
-    /// not have that member. Fails with [RaftException.TimedOut] if it takes too long.
+    /// Fails with [RaftException.ChangeRejected] as soon as the leader loses leadership
+    /// ([io.balsa.raft.core.ChangeRejection.LeadershipLost]) or the member is not in the group, and
+    /// with [RaftException.TimedOut] if the timeout expires.
     ///
-    /// @param onProgress told about the progress of the log or of the snapshot if this member
-    ///   leads, on the member's event loop, so it must be fast
+    /// @param onProgress receives log and snapshot progress if this member is the leader; runs on
+    ///   the event loop, so it must be fast
     public CompletableFuture<RaftState> awaitCaughtUp(
             MemberId member,
             long lagEntriesMax,
@@ -172,7 +169,7 @@ public final class GroupMembership {
     }
 
     /// Transfers leadership to the voter `to` (Raft thesis §3.10). Completes when the leader has
-    /// stopped leading. Fails with [RaftException.ChangeRejected] if it continues to lead.
+    /// stepped down. Fails with [RaftException.ChangeRejected] if it remains leader.
     public CompletableFuture<Void> transferLeadership(MemberId to) {
         return transfer(to, true);
     }
@@ -182,8 +179,8 @@ public final class GroupMembership {
         return transfer(null, true);
     }
 
-    /// Transfers leadership like [#transferLeadership()], but only if this member leads: for a
-    /// member that is about to end.
+    /// Like [#transferLeadership()], but only if this member is the leader. Call it before a
+    /// shutdown.
     public CompletableFuture<Void> transferLeadershipIfLeader() {
         return transfer(null, false);
     }
@@ -192,7 +189,7 @@ public final class GroupMembership {
         return done(request(new GroupChange.TransferLeadership(to), isForwarded));
     }
 
-    /// Fails with the same exception, without another one around it.
+    /// Propagates a failure without wrapping it in a `CompletionException`.
     private static CompletableFuture<Void> done(CompletableFuture<MembershipEntry> change) {
         var answer = new CompletableFuture<Void>();
         var _ =
@@ -206,23 +203,23 @@ public final class GroupMembership {
         return answer;
     }
 
-    /// Lets `member`, which lost entries that it had acknowledged, come back once with the data
-    /// that it has: now if this leader has isolated it, or when it does. It counts only after it
-    /// got everything that is committed. Only an operator can know whether this is safe: data that
-    /// only this member had is lost. Completes when the leader has recorded it; the next leader
-    /// will not know it.
+    /// Allows `member`, which lost entries that it had acknowledged, to rejoin once with the data
+    /// that it has: immediately if this leader has isolated it, otherwise when it does. It counts
+    /// toward quorums only after it has received all committed entries. Only an operator can judge
+    /// whether this is safe: data that only this member had is lost. Completes when the leader has
+    /// recorded the permission; the next leader does not inherit it.
     ///
-    /// Fails with [RaftException.ChangeRejected] if nobody leads, or the group has no such member.
+    /// Fails with [RaftException.ChangeRejected] if there is no leader or no such member.
     ///
-    /// @param isAllowed false withdraws the permission
+    /// @param isAllowed false revokes the permission
     public CompletableFuture<Void> allowNextRevert(MemberId member, boolean isAllowed) {
         return done(request(new GroupChange.AllowRevert(member, isAllowed), true));
     }
 
-    /// The last resort if so many members have lost their disks that no leader can be elected: this
-    /// member counts at once, with the data that it has. Data that only the lost disks had is lost,
-    /// even if it was acknowledged. Never use this while there is a leader, or could be one: then
-    /// more data is lost. Completes when this member has recorded it.
+    /// The last resort when so many members have lost their disks that no leader can be elected:
+    /// this member counts toward quorums immediately, with the data that it has. Data that only the
+    /// lost disks held is lost, even if it was acknowledged. Never use this while a leader exists
+    /// or could be elected, or more data is lost. Completes when this member has recorded it.
     public CompletableFuture<Void> vouchForThisMember() {
         return decideTrust(Event.VouchedFor::new);
     }
@@ -238,15 +235,15 @@ public final class GroupMembership {
 
     /// The progress of a follower that is catching up with its leader.
     ///
-    /// @param matchedIndex it is known to hold the leader's log up to here
-    /// @param lastIndex the last entry of the leader's log
-    /// @param snapshot the progress of a snapshot that is being sent to it; null if there is none
+    /// @param matchedIndex the highest index known to be replicated on it
+    /// @param lastIndex the last index of the leader's log
+    /// @param snapshot the progress of a snapshot transfer to it; null if there is none
     public record CatchUpProgress(
             MemberId member,
             long matchedIndex,
             long lastIndex,
             @Nullable SnapshotTransfer snapshot) {
-        /// The number of entries that it does not have yet.
+        /// The number of entries that it is behind.
         public long lagEntries() {
             return lastIndex - matchedIndex;
         }

@@ -1,15 +1,15 @@
 package io.balsa.raft.node;
 
-/// Is told when this member starts and stops leading. The calls alternate, beginning with a start,
-/// and both have the same term. A leadership that ends before it could be reported is left out.
-/// When the member is closed, an open leadership ends.
+/// Notified when this member gains and loses leadership. Calls alternate, starting with [#onBegin],
+/// and matching calls have the same term. Leadership that is lost before it could be reported is
+/// skipped. Closing the member ends its leadership.
 ///
-/// A new leader may not have applied everything yet that earlier leaders committed. A linearizable
+/// A new leader may not yet have applied everything that earlier leaders committed. A linearizable
 /// read waits for that.
 public interface LeadershipListener {
-    /// This member leads `term` from now on.
+    /// This member has become the leader of `term`.
     void onBegin(long term);
 
-    /// This member no longer leads `term`.
+    /// This member is no longer the leader of `term`.
     void onEnd(long term);
 }

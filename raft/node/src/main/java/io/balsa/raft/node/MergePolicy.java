@@ -7,23 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
-/// When a member merges the deltas of its newest snapshot into a new base. Looked at after each
-/// snapshot, in this order.
+/// Decides when a member merges the deltas of its newest snapshot into a new base. The thresholds
+/// are checked after each snapshot, in this order.
 ///
-/// Each delta makes a start a little longer, and keeps data that was overwritten since. A merge
-/// reads and writes everything, in the background.
+/// Each delta lengthens startup slightly and retains overwritten data. A merge rewrites the whole
+/// snapshot in the background.
 ///
 /// @param deltasMax the number of deltas
-/// @param deltaBytesMax the size of all deltas together
-/// @param baseAgeNanosMax the age of the base, in nanoseconds, counted from the start of the member
-///   at the earliest; [Long#MAX_VALUE] for any
+/// @param deltaBytesMax the total size of the deltas
+/// @param baseAgeNanosMax the age of the base, in nanoseconds, counted from the member's start at
+///   the earliest; [Long#MAX_VALUE] for no limit
 public record MergePolicy(int deltasMax, long deltaBytesMax, long baseAgeNanosMax) {
     public static final MergePolicy DEFAULT =
             new MergePolicy(5, 300L << 20, Duration.ofHours(1).toNanos());
 
     public MergePolicy {
         if (deltasMax <= 0 || deltaBytesMax <= 0 || baseAgeNanosMax <= 0) {
-            throw new IllegalArgumentException("every bound of a merge policy is positive");
+            throw new IllegalArgumentException("merge policy thresholds must be positive");
         }
     }
 

@@ -4,22 +4,22 @@ import io.balsa.raft.node.runtime.Nanos;
 
 import java.time.Duration;
 
-/// Limits of a member outside the protocol. Beyond a limit, requests fail at once with an error
-/// that names it.
+/// A member's limits outside the protocol. A request that exceeds a limit fails immediately, with
+/// an error that names the limit.
 ///
-/// @param commandBytesMax the largest command
-/// @param inboxRequestsMax the most proposals and reads that wait to be processed
-/// @param inboxRequestBytesMax the most bytes of commands among them
-/// @param inboxMessagesMax the most messages of other members that wait to be processed; more are
-///   dropped, and sent again later
-/// @param inboxMessageBytesMax the most bytes of entries and commands in them
-/// @param readsMax the most reads without an answer
-/// @param entryCacheBytesMax the most bytes of recent entries in memory, so that members that keep
-///   up cause no reads from disk; entries that all members have are not kept
-/// @param unappliedBytesMax the most bytes of entries that are committed and not applied; beyond
-///   that, proposals are refused until the state machine has caught up
-/// @param requestTimeoutNanos how long to wait for an answer, in nanoseconds, unless the caller
-///   says otherwise: 10 s by default; [Long#MAX_VALUE] for no limit
+/// @param commandBytesMax the maximum size of a command
+/// @param inboxRequestsMax the maximum number of queued proposals and reads
+/// @param inboxRequestBytesMax the maximum total size of their commands
+/// @param inboxMessagesMax the maximum number of queued peer messages; further ones are dropped and
+///   later retransmitted
+/// @param inboxMessageBytesMax the maximum total size of their entries and commands
+/// @param readsMax the maximum number of pending reads
+/// @param entryCacheBytesMax the size of the cache of recent entries, which spares disk reads for
+///   followers that keep up; entries that all members have are evicted
+/// @param unappliedBytesMax the maximum total size of committed but unapplied entries; above it,
+///   proposals are rejected until the state machine catches up
+/// @param requestTimeoutNanos the default request timeout, in nanoseconds: 10 s; [Long#MAX_VALUE]
+///   for none
 public record NodeLimits(
         int commandBytesMax,
         int inboxRequestsMax,
@@ -31,8 +31,8 @@ public record NodeLimits(
         long unappliedBytesMax,
         long requestTimeoutNanos) {
 
-    /// The approximate memory of an entry without its payload. Included in the limits, so that many
-    /// small entries count, too.
+    /// The approximate memory overhead of an entry. The byte limits include it, so that many small
+    /// entries count too.
     public static final long ENTRY_BYTES = 128;
 
     public static final NodeLimits DEFAULT =
@@ -61,7 +61,7 @@ public record NodeLimits(
         }
     }
 
-    /// A copy with another limit for commands.
+    /// Returns a copy with a different maximum command size.
     public NodeLimits withCommandBytesMax(int bytes) {
         return new NodeLimits(
                 bytes,
@@ -75,7 +75,7 @@ public record NodeLimits(
                 requestTimeoutNanos);
     }
 
-    /// A copy with another default for how long to wait for an answer.
+    /// Returns a copy with a different default request timeout.
     public NodeLimits withRequestTimeout(Duration patience) {
         return new NodeLimits(
                 commandBytesMax,

@@ -19,8 +19,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// A message between two members: one of the protocol, or one for proposals, changes of the group,
-/// snapshots or digests.
+/// A message between two members: a Raft protocol message, or one for forwarded proposals and
+/// changes, snapshots or digests.
 public sealed interface PeerMessage {
     /// The approximate memory of its entries and commands.
     default long bytes() {
@@ -45,20 +45,20 @@ public sealed interface PeerMessage {
         };
     }
 
-    /// A message of the protocol with its entries. Only [Message.AppendEntries] has some.
+    /// A Raft protocol message with its entries. Only [Message.AppendEntries] has entries.
     record Protocol(Message message, List<Entry> entries) implements PeerMessage {
         public Protocol {
             entries = List.copyOf(entries);
         }
 
-        /// A message without entries. Throws if it needs some.
+        /// Wraps a message that has no entries. Throws if it refers to any.
         public static Protocol alone(Message message) {
             var alone = new Protocol(message, List.of());
-            check(alone.isWhole(), "a message that names entries leaves with them");
+            check(alone.isWhole(), "a message that refers to entries is sent with them");
             return alone;
         }
 
-        /// Are the entries those that the message names? This only checks the first and the last.
+        /// Whether the entries match the range in the message. Checks only the first and the last.
         public boolean isWhole() {
             if (!(message instanceof Message.AppendEntries append)) {
                 return entries.isEmpty();
@@ -73,18 +73,19 @@ public sealed interface PeerMessage {
 
     /// Commands for the leader of `term`, forwarded by another member.
     ///
-    /// @param proposal increases with each message of a sender, so that copies are recognised
+    /// @param proposal increases with each message of a sender, so that duplicates can be detected
     record Proposal(long proposal, long term, List<ByteBuffer> commands) implements PeerMessage {
         public Proposal {
             commands = commands.stream().map(ByteBuffer::asReadOnlyBuffer).toList();
             if (term <= 0 || commands.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "a proposal has commands for the leader of a term, not %d for term %d"
+                        ("a proposal needs commands and a positive term, got %d commands"
+                                        + " for term %d")
                                 .formatted(commands.size(), term));
             }
         }
 
-        /// The commands. Each is a read-only view for this caller alone.
+        /// The commands, as independent read-only views.
         @Override
         public List<ByteBuffer> commands() {
             return commands.stream().map(ByteBuffer::duplicate).toList();
@@ -95,7 +96,7 @@ public sealed interface PeerMessage {
             return commands.size();
         }
 
-        /// The length of all commands together.
+        /// The total size of the commands.
         public long commandBytes() {
             var sum = 0L;
             for (var command : commands) {
@@ -105,57 +106,57 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// "The commands of your proposal are in my log, the first as `first`."
+    /// The leader has appended the proposal's commands, starting at `first`.
     record ProposalAccepted(long proposal, EntryId first) implements PeerMessage {}
 
-    /// "The commands of your proposal are not in my log and never will be."
+    /// The proposal's commands were not appended and never will be.
     record ProposalRejected(long proposal, Rejection reason) implements PeerMessage {}
 
-    /// A change of the members or of the leader, which only the leader can make.
+    /// A membership change or leadership transfer, which only the leader can execute.
     sealed interface GroupChange {
-        /// Change the membership, if `expected` is the entry of the present one.
+        /// Changes the membership, provided that `expected` is the entry of the current one.
         record ChangeMembership(MembershipChange change, @Nullable EntryId expected)
                 implements GroupChange {}
 
-        /// Transfer leadership; null for any member that is up to date.
+        /// Transfers leadership; `to` is null for any up-to-date voter.
         record TransferLeadership(@Nullable MemberId to) implements GroupChange {}
 
-        /// Change nothing, and answer when `member` is at most `lagEntriesMax` entries behind. Only
-        /// the leader knows this.
+        /// Changes nothing, and completes when `member` is at most `lagEntriesMax` entries behind.
+        /// Only the leader knows this.
         record CatchUp(MemberId member, long lagEntriesMax) implements GroupChange {}
 
-        /// Let `member`, which lost entries that it had acknowledged, come back once with the data
-        /// that it has, or withdraw that.
+        /// Grants or revokes the permission for `member`, which lost acknowledged entries, to
+        /// rejoin once with the data that it has.
         record AllowRevert(MemberId member, boolean isAllowed) implements GroupChange {}
     }
 
-    /// A change for the leader of `term`, forwarded by another member. That member repeats the
-    /// message until it knows the outcome, and the leader makes the change once.
+    /// A change for the leader of `term`, forwarded by another member. The sender retries until it
+    /// knows the outcome; the leader deduplicates.
     ///
-    /// @param change identifies the request of this sender
+    /// @param change the sender's request id
     record ChangeRequest(long change, long term, GroupChange what) implements PeerMessage {}
 
-    /// The answer to a [ChangeRequest].
+    /// The response to a [ChangeRequest].
     record ChangeResponse(long change, ChangeOutcome outcome) implements PeerMessage {}
 
-    /// What has become of a change.
+    /// The outcome of a change.
     sealed interface ChangeOutcome {
-        /// It has begun, and is not complete.
+        /// The change is in progress.
         record Pending() implements ChangeOutcome {}
 
-        /// It is complete, and `membership` was in force then.
+        /// The change is complete, and resulted in `membership`.
         record Done(MembershipEntry membership) implements ChangeOutcome {}
 
-        /// It was refused, or its outcome is unknown: the reason says which.
+        /// The change was rejected, or its outcome is unknown; the reason says which.
         record Rejected(ChangeRejection reason) implements ChangeOutcome {}
     }
 
-    /// A part of a snapshot from the leader of `term`. It identifies the snapshot, because the
-    /// receiver may have been restarted since the last one. A chunk without content asks how much
-    /// the receiver has.
+    /// A chunk of a snapshot from the leader of `term`. Every chunk identifies the snapshot,
+    /// because the receiver may have restarted since the previous one. An empty chunk probes for
+    /// the receiver's position.
     ///
-    /// @param position its position in the snapshot's content
-    /// @param content must not be changed any more
+    /// @param position its offset in the snapshot's content
+    /// @param content must not be modified afterwards
     /// @param checksum the CRC32C of `content`
     record SnapshotChunk(
             long term,
@@ -168,17 +169,17 @@ public sealed interface PeerMessage {
         public SnapshotChunk {
             if (position < 0 || position + content.remaining() > id.bytes()) {
                 throw new IllegalArgumentException(
-                        "%,d bytes at %,d do not belong to the snapshot %s"
+                        "%,d bytes at offset %,d are outside snapshot %s"
                                 .formatted(content.remaining(), position, id));
             }
             if (!metadata.last().equals(id.last())) {
                 throw new IllegalArgumentException(
-                        "the snapshot %s does not stand for %s".formatted(id, metadata));
+                        "snapshot %s does not match the metadata %s".formatted(id, metadata));
             }
             content = content.asReadOnlyBuffer();
         }
 
-        /// A read-only view for this caller alone.
+        /// An independent read-only view.
         @Override
         public ByteBuffer content() {
             return content.duplicate();
@@ -210,35 +211,34 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// The answer to a [SnapshotChunk].
+    /// The response to a [SnapshotChunk].
     ///
     /// @param term the term of the chunk
-    /// @param received how much of the content the receiver has
-    /// @param newestIndex the last entry in the newest complete snapshot of the receiver; 0 if it
-    ///   has none. Deltas after that are enough for it
+    /// @param received how many bytes of the content the receiver has
+    /// @param newestIndex the last index in the receiver's newest complete snapshot; 0 if it has
+    ///   none. It needs only the deltas after that index
     record SnapshotAck(long term, SnapshotId id, long received, Outcome outcome, long newestIndex)
             implements PeerMessage {
         /// What happened to a chunk.
         public enum Outcome {
             /// The receiver has everything up to `received`.
             RECEIVED,
-            /// A part before the chunk is missing.
+            /// There is a gap before the chunk.
             MISSING,
             /// The receiver has the whole snapshot, or a newer one.
             COMPLETE,
-            /// The receiver has no space, or accepts no snapshots.
+            /// The receiver is out of disk space or does not accept snapshots.
             REJECTED
         }
     }
 
-    /// "This is what I have applied, up to the entry at `lastIndex`." Members compare it with their
-    /// own digest.
+    /// A digest of what the sender has applied, up to `lastIndex`. Members compare it with their
+    /// own.
     ///
     /// @param firstIndex the first entry covered by `entries`; after `lastIndex` if there is none
     /// @param entries a digest of the entries from there to `lastIndex`
     /// @param state the digest of the state machine after `lastIndex`
-    /// @param isResponse is this the answer to another member's digest that it contradicts? Then it
-    ///   gets no answer itself
+    /// @param isResponse whether it responds to a conflicting digest; a response gets no response
     record AppliedDigest(
             long firstIndex, long lastIndex, long entries, StateDigest state, boolean isResponse)
             implements PeerMessage {
@@ -246,7 +246,7 @@ public sealed interface PeerMessage {
             return new AppliedDigest(firstIndex, lastIndex, entries, state, true);
         }
 
-        /// Do both digests show that one of the senders is wrong?
+        /// Whether the two digests conflict, which proves one of the senders wrong.
         public boolean contradicts(AppliedDigest other) {
             return hasOtherEntries(other) || state.contradicts(other.state);
         }
@@ -255,7 +255,7 @@ public sealed interface PeerMessage {
             return firstIndex == other.firstIndex && entries != other.entries;
         }
 
-        /// Does `second` agree with `first`, where that contradicts this one?
+        /// Whether `first` and `second` agree with each other and conflict with this digest.
         public boolean isContradictedByBoth(AppliedDigest first, AppliedDigest second) {
             return (hasOtherEntries(first)
                             && hasOtherEntries(second)

@@ -6,7 +6,7 @@ import io.balsa.raft.core.ChangeRejection;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why a request failed. Check [#mayHaveHappened] before you repeat it.
+/// Why a request failed. Check [#mayHaveHappened] before retrying.
 public abstract sealed class RaftException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -17,14 +17,14 @@ public abstract sealed class RaftException extends Exception {
         this.mayHaveHappened = mayHaveHappened;
     }
 
-    /// May the command have been applied, or still be applied? If false, it was not and never will
-    /// be.
+    /// Whether the command may have been applied, or may still be. If false, it was not applied and
+    /// never will be.
     public final boolean mayHaveHappened() {
         return mayHaveHappened;
     }
 
-    /// No leader is known now. Try again soon, or ask another member. A member that was removed
-    /// from its group always answers this, and says that it was removed.
+    /// No leader is currently known. Retry shortly, or try another member. A member that was
+    /// removed from its group always fails with this exception, and its message says so.
     public static final class NoLeader extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -42,7 +42,7 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// A limit is reached. The message names it.
+    /// A limit was reached. The message names it.
     public static final class Overloaded extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -59,8 +59,8 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// The command was for the leader of another term, and was not accepted. Look at the state
-    /// before you try again.
+    /// The command was restricted to the leader of a different term, and was not accepted. Check
+    /// the state before retrying.
     public static final class TermMismatch extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -69,8 +69,8 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// The disk has no space for the command. Nothing is lost, and writes work again when there is
-    /// space.
+    /// The disk has no space for the command. Nothing is lost, and writes resume when space is
+    /// freed.
     public static final class DiskFull extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -88,7 +88,7 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// The command was sent to the leader, and no answer came.
+    /// The command was sent to the leader, but no response arrived.
     public static final class OutcomeUnknown extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -97,7 +97,8 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// The membership or the leader has not changed. The message says why, and what to do.
+    /// A membership change or leadership transfer was rejected. The message says why, and what to
+    /// do.
     public static final class ChangeRejected extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -108,13 +109,13 @@ public abstract sealed class RaftException extends Exception {
             this.reason = reason;
         }
 
-        /// The reason, for programs.
+        /// The machine-readable reason.
         public ChangeRejection reason() {
-            return requireNonNull(reason, "an exception does not travel");
+            return requireNonNull(reason, "the reason is not serialized");
         }
     }
 
-    /// The expected state did not come in time. The message contains the last state.
+    /// The expected state was not reached before the timeout. The message contains the last state.
     public static final class TimedOut extends RaftException {
         private static final long serialVersionUID = 1;
 
@@ -123,8 +124,8 @@ public abstract sealed class RaftException extends Exception {
         }
     }
 
-    /// The member is shutting down or has failed. Earlier commands may still be committed by
-    /// others.
+    /// The member is shutting down or has failed. Other members may still commit its earlier
+    /// commands.
     public static final class Stopped extends RaftException {
         private static final long serialVersionUID = 1;
 

@@ -18,15 +18,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A running member of a group. Programs use it to propose commands and to read.
+/// A running member of a Raft group. Applications use it to propose commands and to read.
 ///
-/// Every member accepts proposals and reads, and forwards to the leader what only the leader can
-/// decide. Answers are futures, and each completes in time ([NodeLimits#requestTimeoutNanos]).
-/// Callbacks on these futures run on the thread that applies commands. If a callback takes long or
-/// waits (`join`), all commands and reads of this member wait, too. So use another thread for that
-/// (`thenApplyAsync`). The log warns when it happens.
+/// Every member accepts proposals and reads, and forwards them to the leader where necessary.
+/// Results are futures, which complete within the request timeout
+/// ([NodeLimits#requestTimeoutNanos]). Callbacks on these futures run on the apply thread, so a
+/// slow or blocking callback (`join`) stalls all commands and reads of this member, and is logged
+/// as a warning. Run such callbacks on another executor (`thenApplyAsync`).
 ///
-/// @param <R> what applying a command results in
+/// @param <R> the result type of a command
 public final class RaftNode<R> implements AutoCloseable {
     private final RunningMember<R> runningMember;
     private final RequestAdmission<R> requests;
@@ -45,10 +45,10 @@ public final class RaftNode<R> implements AutoCloseable {
         switches = new RuntimeSwitches(runningMember);
     }
 
-    /// Starts a member. It accepts requests at once, and answers them when it knows a leader.
+    /// Starts a member. It accepts requests immediately, and serves them once it knows a leader.
     ///
-    /// @throws java.io.UncheckedIOException when its log, its snapshots and its state machine's
-    ///   data do not fit together, or the disk fails
+    /// @throws java.io.UncheckedIOException if its log, snapshots and state machine are
+    ///   inconsistent with each other, or the disk fails
     public static <R> RaftNode<R> start(RaftSetup<R> setup) {
         return new RaftNode<>(RunningMember.start(setup));
     }
@@ -56,7 +56,7 @@ public final class RaftNode<R> implements AutoCloseable {
     // ---- Requests ----
 
     /// Proposes a command. The future completes when the command is committed and applied on this
-    /// member, or with a [RaftException] that says whether it may have happened.
+    /// member, or fails with a [RaftException] that says whether it may have been applied.
     ///
     /// @param command the bytes from position to limit. They are copied, so the buffer can be
     ///   reused. To avoid the copy for large commands, see [RequestOptions#uncopied]
@@ -69,10 +69,10 @@ public final class RaftNode<R> implements AutoCloseable {
         return requests.propose(command, options);
     }
 
-    /// Proposes several commands together, at most as many as [io.balsa.raft.core.Limits] allow in
-    /// one message. Either all of them are accepted or none, and they follow each other in the log
-    /// in this order. The answers have the same order. If the leader is lost, the first ones may be
-    /// committed and the others not, so check each answer.
+    /// Proposes a batch of commands, which must fit into one message ([io.balsa.raft.core.Limits]).
+    /// Either all of them are accepted or none, and they are appended consecutively, in this order.
+    /// The futures have the same order. If the leader fails, only a prefix may be committed, so
+    /// check each future.
     public List<CompletableFuture<Applied<R>>> proposeAll(List<ByteBuffer> commands) {
         return proposeAll(commands, RequestOptions.DEFAULT);
     }
@@ -83,16 +83,16 @@ public final class RaftNode<R> implements AutoCloseable {
         return requests.proposeAll(commands, options);
     }
 
-    /// Proposes a command without waiting for an answer. It is applied later, or lost without
-    /// notice if no leader accepts it. Cheaper than a proposal with an answer.
+    /// Proposes a command, fire-and-forget. It is applied later, or silently lost if no leader
+    /// accepts it. Cheaper than [#propose(ByteBuffer)].
     ///
-    /// @return false if it was refused at once: it is too large, too many requests are waiting, or
-    ///   the member has ended
+    /// @return false if it was rejected immediately: it is too large, too many requests are queued,
+    ///   or the member has stopped
     public boolean submit(ByteBuffer command) {
         return requests.submit(command);
     }
 
-    /// Reads the state machine. The question runs on the apply lane, so it sees the state between
+    /// Reads the state machine. The query runs on the apply thread, so it sees the state between
     /// two commands, and must be fast.
     public <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> question) {
         return read(consistency, question, RequestOptions.DEFAULT);
@@ -105,20 +105,21 @@ public final class RaftNode<R> implements AutoCloseable {
         return requests.read(consistency, question, options);
     }
 
-    /// Reads the state machine of this member as it is now, and says how far it may be behind.
+    /// Reads this member's state machine without contacting the leader, and reports how stale the
+    /// result may be.
     public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> question) {
         return requests.readLocal(question);
     }
 
     // ---- State ----
 
-    /// The present state of this member, as an immutable value. Very cheap.
+    /// The current state of this member, as an immutable value. Very cheap.
     public RaftState state() {
         return runningMember.state();
     }
 
-    /// The members that have applied other entries than this one, or have another state. Empty if
-    /// all is well. If a majority contradicts this member, it stops: see [#termination].
+    /// The members whose applied entries or state differ from this member's; normally empty. A
+    /// member that differs from a majority stops: see [#termination].
     public SortedSet<MemberId> divergedFrom() {
         return runningMember.divergedFrom();
     }
@@ -128,13 +129,13 @@ public final class RaftNode<R> implements AutoCloseable {
         return runningMember.counters();
     }
 
-    /// The times that entries took from stage to stage while this member led. Measured only while
+    /// The latency of each [EntryStage] while this member was the leader. Measured only while
     /// [RuntimeSwitches#stages] is on.
     public Map<EntryStage, Histogram> stages() {
         return runningMember.stages();
     }
 
-    /// The times of writes to the log.
+    /// The latency of log writes.
     public Histogram diskWrites() {
         return runningMember.diskWrites();
     }
@@ -147,7 +148,7 @@ public final class RaftNode<R> implements AutoCloseable {
     /// Passes the state to `listener`, now and after every change, until the subscription is
     /// closed.
     ///
-    /// All listeners of a member are called on the same lane, one at a time. With a slow listener
+    /// All listeners of a member are called on the same thread, one at a time. With a slow listener
     /// or many changes, intermediate states are skipped, but never the latest. The member does not
     /// wait for listeners. Exceptions are logged.
     public Subscription watch(Consumer<RaftState> listener) {
@@ -155,33 +156,33 @@ public final class RaftNode<R> implements AutoCloseable {
     }
 
     /// Passes the state to `listener`, now and whenever the group changes: its leader, term or
-    /// membership, or the followers of this leader. Unlike [#watch], this costs nothing for each
-    /// entry. Called on the lane of all listeners.
+    /// membership, or this leader's set of followers. Unlike [#watch], it has no per-entry cost.
+    /// Called on the listener thread.
     public Subscription watchGroup(Consumer<RaftState> listener) {
         return runningMember.watchGroup(listener);
     }
 
-    /// Tells `listener` when this member starts and stops leading, on the lane of all listeners
-    /// (see [#watch]). If the member is closed while it leads, the last call comes on the closing
-    /// thread.
+    /// Notifies `listener` when this member gains and loses leadership, on the listener thread (see
+    /// [#watch]). If the member is closed while it is the leader, the last call is made on the
+    /// closing thread.
     public Subscription onLeadership(LeadershipListener listener) {
         return runningMember.onLeadership(listener);
     }
 
-    /// Passes the state to `listener` whenever the group has another leader, or none, as far as
-    /// this member knows. Called on the lane of all listeners (see [#watch]).
+    /// Passes the state to `listener` whenever the leader known to this member changes or is lost.
+    /// Called on the listener thread (see [#watch]).
     public Subscription onLeaderChange(Consumer<RaftState> listener) {
         return runningMember.onLeaderChange(listener);
     }
 
     // ---- Administration ----
 
-    /// The members of the group and its leader.
+    /// Membership changes and leadership transfer.
     public GroupMembership membership() {
         return membership;
     }
 
-    /// Triggers actions now.
+    /// Manual triggers for elections, heartbeats, snapshots and log purges.
     public Trigger trigger() {
         return trigger;
     }
@@ -193,27 +194,27 @@ public final class RaftNode<R> implements AutoCloseable {
 
     // ---- Shutdown ----
 
-    /// Completes when the member has ended: normally after [#close], or exceptionally with the
-    /// reason if it had to stop by itself.
+    /// Completes when the member has stopped: normally after [#close], or exceptionally with the
+    /// cause if it failed.
     public CompletableFuture<Void> termination() {
         return runningMember.termination().copy();
     }
 
-    /// Completes with the reason as soon as the member has to stop by itself. [#termination]
-    /// completes later, when everything has ended, which a hanging disk can delay.
+    /// Completes with the cause as soon as the member fails. [#termination] completes only after
+    /// shutdown has finished, which a hung disk can delay.
     public CompletableFuture<Throwable> failure() {
         return runningMember.failure().copy();
     }
 
-    /// Ends the member like [#close], but transfers leadership first if it leads, so that the group
-    /// continues without an election timeout. It also waits for a transfer that is in progress.
-    /// Completes when the member has ended.
+    /// Stops the member like [#close], but first transfers leadership if it is the leader, so that
+    /// the group does not have to wait for an election timeout. Also waits for a transfer that is
+    /// already in progress. Completes when the member has stopped.
     ///
-    /// @param patience how long to wait for the transfer; then the member ends in any case
+    /// @param timeout how long to wait for the transfer before stopping anyway
     public CompletableFuture<Void> shutdown(Duration patience) {
         var handedOver =
                 await.until(
-                        "the end of its leadership",
+                        "this member to step down",
                         state -> !(state.role() instanceof Role.Leader),
                         patience);
         var _ =
@@ -233,21 +234,21 @@ public final class RaftNode<R> implements AutoCloseable {
                 && refused.reason() instanceof ChangeRejection.Transferring;
     }
 
-    /// Ends the member, and closes its stores and its link. Open requests fail with
+    /// Stops the member and closes its stores and its link. Pending requests fail with
     /// [RaftException.Stopped].
     @Override
     public void close() {
         runningMember.stop();
     }
 
-    /// The answer to a local read, and how far it may be behind.
+    /// The result of a local read, and how stale it may be.
     ///
     /// @param appliedIndex the last entry that was applied to the state
-    /// @param commitIndex the commit index that this member knows; the answer is behind by at least
+    /// @param commitIndex the commit index known to this member; the result is behind by at least
     ///   the difference
-    /// @param leaderContactAgeNanos the time in nanoseconds since this member heard from a leader,
-    ///   or led with a quorum; it may not know what was committed since then. [Long#MAX_VALUE] for
-    ///   never
+    /// @param leaderContactAgeNanos the time in nanoseconds since this member last heard from a
+    ///   leader or, as leader, from a quorum; it may have missed later commits. [Long#MAX_VALUE]
+    ///   for never
     public record LocalRead<T>(
             T result, long appliedIndex, long commitIndex, long leaderContactAgeNanos) {}
 }

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.random.RandomGenerator;
 
-/// Everything that is needed to start a member.
+/// Everything needed to start a member.
 ///
-/// @param options options where the protocol leaves a choice
-/// @param snapshots when it takes snapshots, and how it sends them
-/// @param bootstrap the first membership of a new group, given to one of its members; null on the
+/// @param options optional protocol behaviour
+/// @param snapshots when to take snapshots, and how to send them
+/// @param bootstrap the initial membership of a new group, given to one of its members; null on the
 ///   others. Ignored if the member already belongs to a group
 /// @param environment its disk, network and threads; closed with the member
 /// @param machine the state machine to replicate
@@ -50,7 +50,7 @@ public record RaftSetup<R>(
             Transport transport,
             RandomGenerator random,
             Observer observer) {
-        /// A world without snapshots.
+        /// An environment without snapshots.
         public Environment(
                 NodeRuntime runtime,
                 LogStore store,
@@ -116,27 +116,27 @@ public record RaftSetup<R>(
                 machine);
     }
 
-    /// A copy with other options.
+    /// Returns a copy with different options.
     public RaftSetup<R> withOptions(RaftOptions options) {
         return with(nodeLimits, options, snapshots, environment, machine);
     }
 
-    /// A copy with other limits.
+    /// Returns a copy with different limits.
     public RaftSetup<R> withNodeLimits(NodeLimits limits) {
         return with(limits, options, snapshots, environment, machine);
     }
 
-    /// A copy with other options for snapshots.
+    /// Returns a copy with different snapshot options.
     public RaftSetup<R> withSnapshots(SnapshotOptions snapshots) {
         return with(nodeLimits, options, snapshots, environment, machine);
     }
 
-    /// A copy that checks the contracts of log, snapshots and state machine at run time, on both
-    /// sides. A violation stops the member with a [io.balsa.raft.log.ContractViolation] that names
-    /// the rule. Use this for your own implementations, in tests and in production;
-    /// docs/internals/performance.md has the cost.
+    /// Returns a copy that checks the contracts of the log, the snapshot store and the state
+    /// machine at run time, for both caller and implementation. A violation stops the member with a
+    /// [io.balsa.raft.log.ContractViolation] that names the rule. Use this for your own
+    /// implementations, in tests and in production; docs/internals/performance.md has the cost.
     ///
-    /// The stores must have been opened just before, and must not be used by anybody else.
+    /// The stores must be freshly opened and used by nothing else.
     public RaftSetup<R> checked() {
         return with(
                 nodeLimits,
@@ -146,7 +146,7 @@ public record RaftSetup<R>(
                 new CheckedStateMachine<>(machine));
     }
 
-    /// A copy with another runtime.
+    /// Returns a copy with a different runtime.
     public RaftSetup<R> on(NodeRuntime runtime) {
         return with(nodeLimits, options, snapshots, environment.on(runtime), machine);
     }

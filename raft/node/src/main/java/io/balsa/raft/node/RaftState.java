@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.SortedMap;
 
-/// The state of a member and its group, as the member knows it at one moment.
+/// A point-in-time view of a member and of what it knows about its group.
 ///
 /// @param member the member
 /// @param membershipStatus its relation to the group
-/// @param logTrust does it count towards majorities?
-/// @param disk does its disk accept writes?
+/// @param logTrust whether it counts toward quorums
+/// @param disk whether its disk accepts writes
 /// @param role its role in `term`
 /// @param leader the leader of `term`; null if unknown
 /// @param log the positions in its log
-/// @param effective the latest membership in its log, committed or not, which is in force; with its
-///   entry, on which a change can be made conditional
-/// @param committed the latest membership that is certain to stay
-/// @param followers on a leader, its knowledge of each follower; empty on other members
-/// @param leaderContactAgeNanos the time in nanoseconds since it heard from a leader, or led with a
-///   quorum; [Long#MAX_VALUE] for never
+/// @param effective the membership in effect: the latest in its log, committed or not. A change can
+///   be made conditional on its entry
+/// @param committed the latest committed membership
+/// @param followers on a leader, the status of each follower; empty on other members
+/// @param leaderContactAgeNanos the time in nanoseconds since it last heard from a leader or, as
+///   leader, from a quorum; [Long#MAX_VALUE] for never
 public record RaftState(
         MemberId member,
         MembershipStatus membershipStatus,
@@ -50,7 +50,7 @@ public record RaftState(
         followers = unmodifiableSortedMap(followers);
     }
 
-    /// The latest membership in its log, which is in force.
+    /// The membership in effect: the latest in its log.
     public Membership membership() {
         return effective.membership();
     }
@@ -60,7 +60,7 @@ public record RaftState(
         return log.last();
     }
 
-    /// The commit index, as far as its log reaches.
+    /// The commit index, capped at the end of its log.
     public long commitIndex() {
         return log.commitIndex();
     }
@@ -70,8 +70,8 @@ public record RaftState(
         return log.appliedIndex();
     }
 
-    /// Do all voters count towards majorities? Only the leader knows this. Until then, a new group
-    /// needs all of its voters (docs/internals/divergence.md).
+    /// Whether all voters count toward quorums; false on a member that is not the leader. Until
+    /// they do, a new group needs all of its voters (docs/internals/divergence.md).
     public boolean allVotersProven() {
         return role instanceof Role.Leader
                 && commitIndex() >= effective.id().index()
@@ -83,7 +83,7 @@ public record RaftState(
         return voter.equals(member) || (follower != null && follower.progress().counts());
     }
 
-    /// The same state later, after only time has passed and entries were applied.
+    /// Returns a copy with an updated applied index and leader contact age.
     public RaftState at(long appliedIndex, long leaderContactAgeNanos) {
         return new RaftState(
                 member,
@@ -100,7 +100,7 @@ public record RaftState(
                 leaderContactAgeNanos);
     }
 
-    /// Is it the same as `other`, apart from times?
+    /// Whether it equals `other`, ignoring the leader contact age.
     public boolean equalsIgnoringTime(RaftState other) {
         return equals(other.at(appliedIndex(), leaderContactAgeNanos))
                 && appliedIndex() == other.appliedIndex();
@@ -124,7 +124,7 @@ public record RaftState(
             long durableIndex,
             EntryId last) {
 
-        /// The apply lane may know of a commit before it is shown.
+        /// The apply lane may learn of a commit before it is published.
         LogState withAppliedIndex(long index) {
             return index == appliedIndex
                     ? this
@@ -138,15 +138,15 @@ public record RaftState(
         }
     }
 
-    /// What a leader knows about one follower. At most one heartbeat old.
+    /// What a leader knows about one follower. At most one heartbeat interval old.
     ///
     /// @param progress its log, and what is in flight to it
-    /// @param contactAgeNanos the time since its last answer, in nanoseconds, when this was
+    /// @param contactAgeNanos the time since its last response, in nanoseconds, when this was
     ///   recorded; [Long#MAX_VALUE] for never
-    /// @param snapshot the progress of a snapshot that is being sent to it; null if there is none
+    /// @param snapshot the progress of a snapshot transfer to it; null if there is none
     public record FollowerStatus(
             FollowerProgress progress, long contactAgeNanos, @Nullable SnapshotTransfer snapshot) {
-        /// The last entry of the leader's log that it is known to have.
+        /// The highest index known to be replicated on it.
         public long matchedIndex() {
             return progress.matchedIndex();
         }

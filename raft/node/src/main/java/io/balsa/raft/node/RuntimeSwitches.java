@@ -5,9 +5,9 @@ import io.balsa.raft.core.Switches;
 import io.balsa.raft.node.loop.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
 
-/// Switches a member's automatic actions on and off, for operators and tests. Everything that a
-/// member needs is on at the start. Changes take effect in the next turn of the event loop. If a
-/// switch changes several times before that, only the last value counts.
+/// Enables and disables a member's automatic actions, for operators and tests. Everything that a
+/// member needs is enabled at startup. Changes take effect in the next iteration of the event loop;
+/// if a switch changes several times before that, the last value wins.
 public final class RuntimeSwitches {
     private final RunningMember<?> runningMember;
     private final OperatorRequest order;
@@ -18,20 +18,20 @@ public final class RuntimeSwitches {
         order = new OperatorRequest(runningMember.inbox(), () -> new Event.SwitchesSet(switches));
     }
 
-    /// Does this member campaign when it hears no leader? If no member does, a group that has lost
-    /// its leader stays without one. [Trigger#elect] still works.
+    /// Sets whether this member campaigns when its election timeout expires. If no member does, a
+    /// group that loses its leader stays leaderless. [Trigger#elect] still works.
     public synchronized void elect(boolean isOn) {
         set(new Switches(isOn, switches.heartbeat()));
     }
 
-    /// Does this member send heartbeats as a leader? Without them, followers elect another leader,
-    /// unless there is much to replicate. [Trigger#heartbeat] still works.
+    /// Sets whether this member sends heartbeats as leader. Without them, followers elect another
+    /// leader unless there is steady replication traffic. [Trigger#heartbeat] still works.
     public synchronized void heartbeat(boolean isOn) {
         set(new Switches(switches.elect(), isOn));
     }
 
-    /// Does this member measure how long entries take from stage to stage ([RaftNode#stages])? Off
-    /// at the start. Costs a little for each batch of entries, and nothing for each entry.
+    /// Sets whether this member measures stage latencies ([RaftNode#stages]). Off by default. The
+    /// cost is small, and per batch rather than per entry.
     public void stages(boolean isOn) {
         runningMember.measureStages(isOn);
     }

@@ -5,17 +5,18 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.Supplier;
 
-/// Makes one whole state of a state and the changes after it, from the bytes alone.
+/// Merges a full state and the deltas after it into a new full state, using only their serialized
+/// bytes.
 ///
-/// It runs beside the state machine, on another thread, so it must not use the state machine's
-/// memory. It should not hold the state in memory either, which may be large.
+/// It runs concurrently with the state machine, so it must not touch the state machine's memory. It
+/// should stream the state, which may be large, rather than load it.
 @FunctionalInterface
 public interface SnapshotMerger {
     /// Writes what [StateView#writeTo] of a [StateMachine#view] would have written.
     ///
-    /// @param snapshot opens the content from the front, as often as needed: what a
-    ///   [StateMachine#view] wrote, and then what each view of [StateMachine#delta] wrote
-    /// @throws IOException when the content cannot be read, or `out` fails; the snapshot stays as
-    ///   it is then
+    /// @param snapshot opens the content from the start, as often as needed: the output of a
+    ///   [StateMachine#view], followed by that of each [StateMachine#delta]
+    /// @throws IOException if the content cannot be read or `out` fails; the snapshot is left
+    ///   unchanged
     void merge(Supplier<InputStream> snapshot, OutputStream out) throws IOException;
 }

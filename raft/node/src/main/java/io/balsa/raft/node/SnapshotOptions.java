@@ -7,17 +7,17 @@ public record SnapshotOptions(
             new SnapshotOptions(
                     SnapshotPolicy.DEFAULT, MergePolicy.DEFAULT, SnapshotTransferLimits.DEFAULT);
 
-    /// Default limits, with another policy.
+    /// The default options with the given policy.
     public static SnapshotOptions of(SnapshotPolicy policy) {
         return new SnapshotOptions(policy, DEFAULT.merges, DEFAULT.transfer);
     }
 
-    /// A copy with other limits for sending.
+    /// Returns a copy with different transfer limits.
     public SnapshotOptions withTransfer(SnapshotTransferLimits limits) {
         return new SnapshotOptions(policy, merges, limits);
     }
 
-    /// A copy with another policy for merges.
+    /// Returns a copy with a different merge policy.
     public SnapshotOptions withMerges(MergePolicy merges) {
         return new SnapshotOptions(policy, merges, transfer);
     }

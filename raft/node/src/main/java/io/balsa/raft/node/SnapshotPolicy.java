@@ -2,15 +2,15 @@ package io.balsa.raft.node;
 
 import java.time.Duration;
 
-/// When a member takes a snapshot by itself: as soon as one of these is reached since the last
-/// snapshot, if anything was applied. [Trigger#snapshot] takes one at any time. A large state
-/// without a delta [waits longer][#isFullSnapshotDue].
+/// Decides when a member takes a snapshot automatically: as soon as one of these thresholds is
+/// reached since the last snapshot, provided that anything was applied. [Trigger#snapshot] takes
+/// one at any time. Full snapshots of a large state are [taken less often][#isFullSnapshotDue].
 ///
-/// Entries that were applied before a restart count. The time starts again.
+/// The entry and byte counts carry over a restart; the period starts again.
 ///
 /// @param entriesMax the number of applied entries; [Long#MAX_VALUE] for never
 /// @param bytesMax the approximate size of these entries in the log; [Long#MAX_VALUE] for never
-/// @param periodNanos the time, in nanoseconds; [Long#MAX_VALUE] for never
+/// @param periodNanos the interval, in nanoseconds; [Long#MAX_VALUE] for never
 public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
     /// Takes snapshots only on request.
     public static final SnapshotPolicy MANUAL =
@@ -26,7 +26,7 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
 
     public SnapshotPolicy {
         if (entriesMax <= 0 || bytesMax <= 0 || periodNanos <= 0) {
-            throw new IllegalArgumentException("every bound of a snapshot policy is positive");
+            throw new IllegalArgumentException("snapshot policy thresholds must be positive");
         }
     }
 
@@ -35,12 +35,12 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
         return new SnapshotPolicy(entries, Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
-    /// The same, and also after this time.
+    /// Returns a copy that also takes a snapshot after this interval.
     public SnapshotPolicy withPeriod(Duration period) {
         return new SnapshotPolicy(entriesMax, bytesMax, period.toNanos());
     }
 
-    /// The same, and also after this many bytes of applied entries.
+    /// Returns a copy that also takes a snapshot after this many bytes of applied entries.
     public SnapshotPolicy withBytesMax(long bytes) {
         return new SnapshotPolicy(entriesMax, bytes, periodNanos);
     }
@@ -49,11 +49,11 @@ public record SnapshotPolicy(long entriesMax, long bytesMax, long periodNanos) {
         return entries >= entriesMax || bytes >= bytesMax;
     }
 
-    /// Is it time for a snapshot of the whole state, if the last one has `wholeBytes`?
+    /// Whether a full snapshot is due, given the size of the last one.
     ///
-    /// One of more than 256 MiB waits until the log is a quarter as large (Raft thesis §5.1.2), but
-    /// at most ten times as long as others. Otherwise a large state would be written without a
-    /// break.
+    /// One of more than 256 MiB is deferred until the log is a quarter of its size (Raft thesis
+    /// §5.1.2), but at most to ten times the thresholds. Otherwise a large state would be rewritten
+    /// continuously.
     public boolean isFullSnapshotDue(long entries, long bytes, long wholeBytes) {
         return wholeBytes <= LARGE_BYTES
                 || bytes >= wholeBytes / EXPANSION_FACTOR

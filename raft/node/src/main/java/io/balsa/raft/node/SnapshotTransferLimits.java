@@ -6,25 +6,24 @@ import java.time.Duration;
 
 /// Limits for sending snapshots to other members.
 ///
-/// If a receiver does not answer, the leader keeps asking it for its position, and serves other
-/// members meanwhile. When the receiver answers, the transfer continues with the same snapshot:
-/// after a lost connection with everything that had arrived, after a restart with what is on its
-/// disk. Until then, the leader keeps that snapshot and the log after it.
+/// If a receiver does not respond, the leader keeps probing for its position and serves other
+/// members meanwhile. Once it responds, the transfer resumes with the same snapshot: from what had
+/// arrived after a lost connection, from what is on its disk after a restart. Until then, the
+/// leader retains that snapshot and the log after it.
 ///
-/// The transfer starts again with the newest snapshot in three cases: after `attemptsMax *
-/// chunkTimeoutNanos` without an answer, when the log after its snapshot was purged on request
-/// ([Trigger#purge]), and when a new term begins. Data that has arrived is kept if the newest
-/// snapshot has the same [io.balsa.raft.log.snapshot.SnapshotId].
+/// The transfer restarts with the newest snapshot in three cases: after `attemptsMax *
+/// chunkTimeoutNanos` without a response, when the log after its snapshot was purged on request
+/// ([Trigger#purge]), and when a new term begins. Received data is kept if the newest snapshot has
+/// the same [io.balsa.raft.log.snapshot.SnapshotId].
 ///
-/// @param chunkBytes the content of one message
-/// @param windowBytes the most bytes in flight to one member without an answer
-/// @param bytesPerSecondMax the most bytes per second to all members together
-/// @param chunkTimeoutNanos how long to wait for an answer before asking the receiver for its
-///   position; not a limit for the whole transfer
-/// @param attemptsMax after this many questions in a row without an answer, the transfer is given
-///   up
-/// @param transfersMax how many members get a snapshot at the same time; those that do not answer
-///   are not counted
+/// @param chunkBytes the size of a chunk
+/// @param windowBytes the maximum unacknowledged bytes in flight to one member
+/// @param bytesPerSecondMax the rate limit, shared by all transfers
+/// @param chunkTimeoutNanos how long to wait for an acknowledgement before probing the receiver;
+///   not a limit for the whole transfer
+/// @param attemptsMax the number of consecutive timeouts after which the transfer is aborted
+/// @param transfersMax the maximum number of concurrent transfers, not counting those to
+///   unresponsive members
 public record SnapshotTransferLimits(
         int chunkBytes,
         int windowBytes,
@@ -43,11 +42,12 @@ public record SnapshotTransferLimits(
                 || attemptsMax <= 0
                 || transfersMax <= 0) {
             throw new IllegalArgumentException(
-                    "every limit must be positive, and a window hold a chunk at least");
+                    "every limit must be positive, and the window must hold at least"
+                            + " one chunk");
         }
     }
 
-    /// A copy with another size of a message.
+    /// Returns a copy with a different chunk size.
     public SnapshotTransferLimits withChunkBytes(int bytes) {
         return new SnapshotTransferLimits(
                 bytes,
@@ -58,19 +58,19 @@ public record SnapshotTransferLimits(
                 transfersMax);
     }
 
-    /// A copy with another limit for bytes in flight.
+    /// Returns a copy with a different limit for bytes in flight.
     public SnapshotTransferLimits withWindowBytes(int bytes) {
         return new SnapshotTransferLimits(
                 chunkBytes, bytes, bytesPerSecondMax, chunkTimeoutNanos, attemptsMax, transfersMax);
     }
 
-    /// A copy with another limit for bytes per second.
+    /// Returns a copy with a different rate limit.
     public SnapshotTransferLimits withBytesPerSecondMax(long bytes) {
         return new SnapshotTransferLimits(
                 chunkBytes, windowBytes, bytes, chunkTimeoutNanos, attemptsMax, transfersMax);
     }
 
-    /// A copy with another time to wait for an answer.
+    /// Returns a copy with a different chunk timeout.
     public SnapshotTransferLimits withChunkTimeout(Duration patience) {
         return new SnapshotTransferLimits(
                 chunkBytes,
@@ -81,13 +81,13 @@ public record SnapshotTransferLimits(
                 transfersMax);
     }
 
-    /// A copy with another number of unanswered questions before the transfer is given up.
+    /// Returns a copy with a different number of attempts before a transfer is aborted.
     public SnapshotTransferLimits withAttemptsMax(int tries) {
         return new SnapshotTransferLimits(
                 chunkBytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, tries, transfersMax);
     }
 
-    /// A copy with another number of members served at the same time.
+    /// Returns a copy with a different number of concurrent transfers.
     public SnapshotTransferLimits withTransfersMax(int members) {
         return new SnapshotTransferLimits(
                 chunkBytes,

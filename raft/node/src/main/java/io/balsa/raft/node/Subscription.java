@@ -1,7 +1,6 @@
 package io.balsa.raft.node;
 
-/// The subscription of a listener. Close it to end the calls; a call in progress may finish after
-/// that.
+/// The subscription of a listener. Close it to unsubscribe; a call in progress may still finish.
 public interface Subscription extends AutoCloseable {
     @Override
     void close();

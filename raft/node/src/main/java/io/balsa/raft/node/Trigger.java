@@ -8,12 +8,12 @@ import io.balsa.raft.node.loop.RunningMember;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Makes a member do something now that it would otherwise do by itself later, or never. For
-/// operators and tests.
+/// Manually triggers what a member would otherwise do automatically later, or never. For operators
+/// and tests.
 ///
-/// Every call returns at once. Its effect shows in [RaftNode#state], and [RaftNode#await] can wait
-/// for it. A call that is not possible now has no effect. No call is lost; if one is repeated
-/// before it was processed, both are one.
+/// Every call returns immediately. Its effect shows in [RaftNode#state], and [RaftNode#await] can
+/// wait for it. A call that is currently impossible has no effect. No call is lost, but calls made
+/// before the previous one was processed are coalesced.
 public final class Trigger {
     private final RunningMember<?> runningMember;
     private final OperatorRequest election;
@@ -36,31 +36,32 @@ public final class Trigger {
                         () -> new Event.PurgeRequested(purgeThrough.getAndSet(0)));
     }
 
-    /// Campaigns now. Has no effect on a leader, nor on a member that may not lead.
+    /// Campaigns now. Has no effect on a leader or on a member that is not eligible.
     ///
-    /// Members that hear a leader stay loyal to it, so this deposes no leader. To change the
-    /// leader, use [GroupMembership#transferLeadership].
+    /// Members that have a live leader do not vote for another (leader stickiness), so this does
+    /// not depose a leader. To change the leader, use [GroupMembership#transferLeadership].
     ///
-    /// @param preVote whether to ask for pre-votes first, which disturbs nobody if it would not win
-    ///   (Raft thesis §9.6); without it, the member enters a new term, and a leader has to follow
+    /// @param preVote whether to run a pre-vote first, which avoids disruption if the member cannot
+    ///   win (Raft thesis §9.6); without it, the member enters a new term, and a leader has to
+    ///   follow
     public void elect(boolean preVote) {
         (preVote ? electionWithPreVote : election).give();
     }
 
-    /// Lets a leader send heartbeats now.
+    /// Makes a leader send heartbeats now.
     public void heartbeat() {
         heartbeat.give();
     }
 
-    /// Takes a snapshot of the present state, whatever the policy says, after any snapshot in
+    /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
     /// progress. Completes with the last entry of the newest snapshot. Fails if the state machine
-    /// takes no snapshots or the disk is full.
+    /// does not support snapshots or the disk is full.
     public CompletableFuture<EntryId> snapshot() {
         return runningMember.takeSnapshot();
     }
 
-    /// Purges the log up to `through`, inclusive, as far as a snapshot on disk contains it. Does
-    /// not keep what is usually kept.
+    /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores
+    /// the configured log retention.
     public void purge(long through) {
         purgeThrough.accumulateAndGet(through, Math::max);
         purge.give();

@@ -23,8 +23,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
-/// The state machine, and what it has applied: the last entry, the membership there, and a digest
-/// of the entries. Only the apply lane uses it, except for [#index].
+/// The state machine and what it has applied: the last entry, the membership at that entry, and a
+/// digest of the entries. Confined to the apply lane, except for [#index].
 final class AppliedState<R> {
     private final StateMachine<R> machine;
     private final Observer observer;
@@ -38,10 +38,10 @@ final class AppliedState<R> {
         this.observer = observer;
     }
 
-    /// Continues where a state machine with its own files is. The last membership before that is in
-    /// the log, or, if it was purged, in the snapshot.
+    /// Resumes at the last entry that a durable state machine has applied. The membership at that
+    /// entry is in the log or, if it was purged, in the snapshot.
     ///
-    /// @return the newest snapshot if it is ahead, and must be restored first; otherwise null
+    /// @return the newest snapshot if it is ahead and must be restored first; otherwise null
     @Nullable SnapshotMetadata resume(PersistedState found) {
         var last = found.applied();
         var snapshot = found.snapshot();
@@ -69,7 +69,7 @@ final class AppliedState<R> {
         return index;
     }
 
-    /// The term of the last applied entry. Entries of earlier terms are not applied any more.
+    /// The term of the last applied entry. No entry of an earlier term will be applied.
     long term() {
         return term;
     }
@@ -118,13 +118,13 @@ final class AppliedState<R> {
         try {
             return machine.apply(id, command);
         } catch (ContractViolation | OutOfMemoryError e) {
-            throw e; // That is not about the command.
+            throw e; // Not caused by the command.
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(
-                    ("its state machine threw %s when it applied entry %d (term %d). Every member"
-                                    + " has this entry, and stops there too, now and at each start:"
-                                    + " let apply answer such a command with a result that says"
-                                    + " what is wrong with it, on all members")
+                    ("the state machine threw %s while applying entry %d (term %d)."
+                                    + " Every member has this entry and will stop at it, now and on"
+                                    + " every restart: on all members, change apply to return an error"
+                                    + " result for such a command")
                             .formatted(e, id.index(), id.term()),
                     e);
         }
@@ -138,7 +138,7 @@ final class AppliedState<R> {
             throw e;
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(
-                    "its state machine threw %s when it was restored from the snapshot of %s"
+                    "the state machine threw %s while restoring the snapshot of %s"
                             .formatted(e, snapshot.last()),
                     e);
         }

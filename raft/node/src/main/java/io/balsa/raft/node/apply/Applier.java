@@ -37,32 +37,59 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// The apply lane. It applies committed entries to the [AppliedState], answers the callers of these
-/// commands, and runs reads when enough is applied.
+/// The apply lane: applies committed entries to the [AppliedState], completes the futures of their
+/// proposers, and runs reads once their read index is applied. It also restores snapshots and takes
+/// the views from which new ones are written.
+///
+/// **Threads.** The event loop enqueues [Work] and wakes the lane once per iteration; local reads
+/// are enqueued by their callers. Only this lane modifies the state machine. While it is idle, a
+/// read may run on its caller's executor instead ([DirectReads]); a lock that the lane holds for
+/// each run keeps the two apart. Future callbacks run on this lane, so a blocking callback stalls
+/// the member; [ApplyMonitor] detects that from the event loop.
+///
+/// **Invariants.**
+///
+/// - Entries are applied in log order, without gaps, and at most once; those that a restored
+///   snapshot covers are skipped. They arrive with the work item if they are cached, and are
+///   otherwise read from the log.
+/// - A proposer gets a result only if the applied entry has the index and the term that the leader
+///   assigned to its command. It fails with `Superseded` if its entry can no longer be applied, and
+///   with `OutcomeUnknown` if the result is not available here, for example because a snapshot
+///   covered it ([CommandsAwaitingApply]).
+/// - A read runs between two entries, and never before its read index is applied.
+/// - [#completedIndex] trails the applied index: it advances after each work item, when its futures
+///   are complete. The event loop uses it to batch proposals and commit notices.
+///
+/// **Failures and crashes.** An exception from the state machine or a store stops the lane
+/// immediately, because the state may be inconsistent, and fails the member. An exception from a
+/// query fails only that read. The lane persists nothing itself: after a crash, it resumes from the
+/// later of the newest snapshot and a durable state machine's last applied entry, and replays the
+/// log as the commit index becomes known. For the same reason, a shutdown may abandon queued work
+/// after a short grace period; [#failAll] then fails the remaining futures.
 public final class Applier<R> {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
-    /// How much is read from disk at once when catching up after a restart.
+    /// The size of a log read when entries are not cached, as after a restart.
     private static final long READ_BYTES_MAX = 4 << 20;
 
-    /// Callbacks can add work without end, and the lane may share its thread with others.
+    /// Callbacks can keep adding work, and the lane may share its thread with others.
     private static final int WORK_OF_A_RUN_MAX = 1_024;
 
     /// Work for the apply lane.
     sealed interface Work<R> {
-        /// The entries from `first` on are the commands of these callers.
+        /// The entries from `first` on are these callers' commands.
         record Expect<R>(EntryId first, List<Command<R>> callers) implements Work<R> {}
 
         /// Apply entries up to `index`. If `entries` is null, read them from disk.
         record Apply<R>(long index, @Nullable List<Entry> entries) implements Work<R> {}
 
-        /// Restore the newest snapshot, which contains everything up to `metadata` at least.
+        /// Restore the newest snapshot, which covers at least `metadata`.
         record Restore<R>(SnapshotMetadata metadata) implements Work<R> {}
 
         /// Check whether a snapshot is due.
         record Consider<R>() implements Work<R> {}
 
-        /// Nothing after `index` will come, because this member has left its group.
+        /// No entries will follow `index`, because this member was removed from its group.
         record End<R>(long index) implements Work<R> {}
 
         /// Run these reads when `index` is applied.
@@ -86,17 +113,18 @@ public final class Applier<R> {
     private final BiConsumer<EntryId, R> onResult = this::answer;
     private long appliedCommands;
 
-    /// The work in progress, and its thread; null while the lane sleeps.
+    /// The work in progress and its thread; null while the lane is idle.
     private volatile @Nullable Work<R> current;
 
     private volatile @Nullable Thread thread;
 
-    /// Set when the member ends: must the lane leave the rest of its work?
+    /// Set at shutdown; true once the grace period has expired and remaining work must be
+    /// abandoned.
     private volatile @Nullable BooleanSupplier isLate;
 
     private volatile boolean isClosed;
 
-    /// @param found what there is on disk
+    /// @param found the state recovered from disk
     /// @param snapshots null if this member takes none
     public Applier(
             RaftSetup<R> setup,
@@ -115,13 +143,13 @@ public final class Applier<R> {
         }
     }
 
-    /// Passes a digest of applied entries to `listener` when it is time to compare, on the apply
+    /// Passes a digest of the applied entries to `listener` at the end of each span, on the apply
     /// lane.
     void onSpan(Consumer<PeerMessage.AppliedDigest> listener) {
         onSpan = listener;
     }
 
-    /// Lets `listener` know, on the lane, whenever more may have been applied.
+    /// Calls `listener` after each run, on the apply lane.
     public void onRun(Runnable listener) {
         onRun = listener;
     }
@@ -148,18 +176,18 @@ public final class Applier<R> {
         queue.add(new Work.Restore<>(metadata));
     }
 
-    /// Nothing after `index` will be applied, so nobody needs to wait for it.
+    /// Nothing after `index` will be applied; fails the requests that wait for later entries.
     public void end(long index) {
         queue.add(new Work.End<>(index));
     }
 
-    /// Looks soon whether a snapshot is due.
+    /// Schedules a check whether a snapshot is due.
     public void considerSnapshot() {
         queue.add(new Work.Consider<>());
         lane.wake();
     }
 
-    /// Runs reads when `index` is applied. Wake the lane if it [#hasWork] then.
+    /// Runs reads once `index` is applied. The caller must wake the lane if it [#hasWork].
     public void ask(long index, List<PendingRequest.Read<?>> queries) {
         if (index > answeredIndex || !direct.offer(queries)) {
             queue.add(new Work.Ask<>(index, queries));
@@ -170,7 +198,7 @@ public final class Applier<R> {
         return nextWork() == null && !isClosed && isLate == null;
     }
 
-    /// Runs reads on the lane after all.
+    /// Falls back to running reads on the lane.
     private void takeOver(List<PendingRequest.Read<?>> queries) {
         queue.add(new Work.Ask<>(0, queries));
         lane.wake();
@@ -180,14 +208,12 @@ public final class Applier<R> {
         return !queue.isEmpty();
     }
 
-    /// Lets the lane begin with what it was asked to do. Not done for each piece of work: every
-    /// time costs.
+    /// Starts processing the queued work. Separate from enqueuing, because each wake-up is costly.
     public void wake() {
         lane.wake();
     }
 
-    /// Looks again at that time, at the latest, although there may be nothing to do. Only on the
-    /// lane.
+    /// Schedules a run at this time at the latest, even without work. Only call this on the lane.
     public void wakeAt(long nanos) {
         lane.wakeAt(nanos);
     }
@@ -198,7 +224,7 @@ public final class Applier<R> {
         return now == null ? queue.peek() : now;
     }
 
-    /// The working thread; null if there is none. Can be called on any thread.
+    /// The thread that is running the lane; null if it is idle. Can be called on any thread.
     @Nullable Thread thread() {
         return current == null ? null : thread;
     }
@@ -210,7 +236,7 @@ public final class Applier<R> {
         queue.forEach(work -> expireReads(work, now));
     }
 
-    /// The same for those that wait for the threads of their callers.
+    /// Fails the expired reads that are queued on their callers' executors.
     void expireDirectReads(long now) {
         direct.expire(now);
     }
@@ -221,10 +247,10 @@ public final class Applier<R> {
         }
     }
 
-    /// Lets the lane end, even if there is work left, because the log has everything. Stops reading
-    /// a snapshot at once. Can be called on any thread.
+    /// Begins shutdown. Remaining work may be abandoned, because the log has all entries. Aborts a
+    /// snapshot restore immediately. Can be called on any thread.
     ///
-    /// @param isLate must it leave the rest now?
+    /// @param isLate whether the grace period has expired
     public void stop(BooleanSupplier isLate) {
         this.isLate = isLate;
     }
@@ -245,7 +271,7 @@ public final class Applier<R> {
         return state.index();
     }
 
-    /// All callers whose commands are at or before this index were answered.
+    /// The futures of all commands up to this index have been completed.
     public long answeredIndex() {
         return answeredIndex;
     }
@@ -255,7 +281,7 @@ public final class Applier<R> {
         try {
             onRun.run();
         } catch (RuntimeException | Error e) {
-            isClosed = true; // At once, because the state may be wrong.
+            isClosed = true; // Immediately, because the state may be inconsistent.
             throw e;
         }
     }
@@ -305,7 +331,7 @@ public final class Applier<R> {
         while (state.index() < index && !mustLeave()) {
             var more = store.read(state.index() + 1, index, READ_BYTES_MAX);
             if (more.isEmpty()) {
-                return; // A snapshot has taken their place: it is restored next.
+                return; // A snapshot has replaced them, and is restored next.
             }
             applyAll(more);
         }
@@ -333,19 +359,19 @@ public final class Applier<R> {
         }
     }
 
-    /// The newest snapshot may be newer than the requested one. Then it contains more committed
+    /// The newest snapshot may be newer than the requested one; it then covers more committed
     /// entries.
     private void onRestore(SnapshotMetadata metadata) throws IOException {
         if (metadata.last().index() <= state.index()) {
             return;
         }
-        var store = requireNonNull(snapshotStore, "what was installed came from a store");
-        try (var snapshot = requireNonNull(store.open(), "what was installed is there");
+        var store = requireNonNull(snapshotStore, "an installed snapshot came from a store");
+        try (var snapshot = requireNonNull(store.open(), "an installed snapshot exists");
                 var content = snapshot.stream()) {
             var last = snapshot.metadata().last();
             check(
                     last.index() >= metadata.last().index(),
-                    "snapshots stay until there is a newer one");
+                    "a snapshot is kept until there is a newer one");
             state.restore(snapshot.metadata(), new Content(content));
             awaited.passOver(last.index());
             awaited.enter(last.term());
@@ -365,7 +391,7 @@ public final class Applier<R> {
     private void apply(Entry entry) {
         var id = entry.id();
         if (id.index() <= state.index()) {
-            return; // In the snapshot that was restored.
+            return; // Covered by the restored snapshot.
         }
         if (id.term() > state.term()) {
             awaited.enter(id.term());
@@ -395,18 +421,18 @@ public final class Applier<R> {
         }
     }
 
-    /// Ends the lane. Returns false when the run under way takes longer than `nanos`.
+    /// Stops the lane. Returns false if the current run takes longer than `nanos`.
     public boolean closeWithin(long nanos) {
         return lane.closeWithin(nanos);
     }
 
-    /// Ends the lane. No read uses the state machine afterwards.
+    /// Stops the lane. No read uses the state machine afterwards.
     public void close() {
         lane.close();
         direct.without(() -> isClosed = true);
     }
 
-    /// Fails everybody who still waits. Only call this when the lane has ended.
+    /// Fails all pending requests. Only call this after the lane has stopped.
     public void refuseAll(RaftException.Stopped unanswered, RaftException.Stopped unread) {
         isClosed = true;
         direct.refuseAll(unread);
@@ -425,7 +451,7 @@ public final class Applier<R> {
         reads.refuseAll(unread);
     }
 
-    /// The content from which a state machine is restored. Stops when the member ends.
+    /// The stream from which a state machine is restored. Fails when the member stops.
     private final class Content extends FilterInputStream {
         Content(InputStream content) {
             super(content);
@@ -445,7 +471,7 @@ public final class Applier<R> {
 
         private void checkNotEnding() throws IOException {
             if (isLate != null) {
-                throw new IOException("the member ends");
+                throw new IOException("the member is stopping");
             }
         }
     }

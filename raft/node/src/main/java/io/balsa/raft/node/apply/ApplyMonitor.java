@@ -10,17 +10,16 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Detects that the apply lane is blocked: a command, a read or a callback takes long, or waits for
-/// this member. It logs where the lane is, and fails reads that have waited too long. Runs on the
-/// event loop only.
+/// Detects a blocked apply lane: a command, read or callback is slow, or waits for this member.
+/// Logs the lane's stack and fails expired reads. Runs on the event loop only.
 public final class ApplyMonitor {
-    /// How long one piece of work may take before it is logged.
+    /// How long one work item may take before a warning is logged.
     static final long PATIENCE_NANOS = 2_000_000_000L;
 
-    /// The time between two log lines.
+    /// The minimum interval between warnings.
     private static final long SILENCE_NANOS = 60_000_000_000L;
 
-    /// The longest time between two checks.
+    /// The maximum interval between checks.
     private static final long LOOK_NANOS = 1_000_000_000L;
 
     private static final int FRAMES_MAX = 4;
@@ -46,8 +45,8 @@ public final class ApplyMonitor {
         this.log = log;
     }
 
-    /// Called in every turn, so it is very cheap while the lane works.
-    @SuppressWarnings("ReferenceEquality") // The same piece of work, not one that says the same.
+    /// Called in every loop iteration, so it is very cheap while the lane makes progress.
+    @SuppressWarnings("ReferenceEquality") // Compares work items by identity.
     public void look(long now) {
         if (now >= directLookAt) {
             directLookAt = now + LOOK_NANOS;
@@ -75,22 +74,22 @@ public final class ApplyMonitor {
     private void tell(long now) {
         var thread = applier.thread();
         if (thread == null
-                || work instanceof Applier.Work.Restore // Takes as long as it takes.
+                || work instanceof Applier.Work.Restore // A restore may take arbitrarily long.
                 || now - since < PATIENCE_NANOS
                 || now < silentUntil) {
             return;
         }
         silentUntil = now + SILENCE_NANOS;
         log.warn(
-                "member {} applies and reads nothing, and has not for {} s: its apply thread is"
-                        + " in {}. What takes long or waits, such as a join() in a callback,"
-                        + " belongs on another thread",
+                "member {} has not applied commands or served reads for {} s: its"
+                        + " apply thread is in {}. Move slow or blocking work, such as a"
+                        + " join() in a callback, to another thread",
                 self,
                 (now - since) / 1_000_000_000,
                 place(thread.getStackTrace()));
     }
 
-    /// The program's own stack frames, with the JDK method that the first of them has called.
+    /// The application's stack frames, plus the JDK method that the topmost one called.
     static String place(StackTraceElement[] stack) {
         var own = 0;
         while (own < stack.length - 1 && isOfTheJdk(stack[own])) {

@@ -6,15 +6,15 @@ import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.List;
 
-/// Completes futures on behalf of the event loop: refusals, and states that were awaited. Callbacks
-/// run on other threads, because the event loop must never wait.
+/// Completes futures on behalf of the event loop: rejections and awaited states. Callbacks run on
+/// other threads, because the event loop must never block.
 public record CallerReplies(CounterRecorder counterRecorder, NodeRuntime runtime) {
-    /// Completes one future soon.
+    /// Completes one future asynchronously.
     public void give(Runnable answer) {
         runtime.callBack(answer);
     }
 
-    /// Only callers with callbacks could block, so only these need another thread.
+    /// Only futures with callbacks can block, so only those get a thread of their own.
     public void refuse(List<? extends PendingRequest> callers, RaftException reason) {
         counterRecorder.refused(reason, callers.size());
         give(() ->

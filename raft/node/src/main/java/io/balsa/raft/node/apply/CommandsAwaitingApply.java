@@ -12,19 +12,19 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The callers on this member whose commands are in the log and not applied yet. Runs on the apply
-/// lane only.
+/// The local callers whose commands are in the log but not yet applied. Runs on the apply lane
+/// only.
 ///
-/// Callers are kept in runs, as they were proposed, because there may be a million commands a
-/// second. The runs are in order, unless the leader changes.
+/// Callers are kept in runs, as they were proposed, to sustain a million commands/s. The runs
+/// arrive in order unless the leader changes.
 final class CommandsAwaitingApply<R> {
     /// Ordered by their first index.
-    @SuppressWarnings("JdkObsolete") // Runs come and go in the middle, too.
+    @SuppressWarnings("JdkObsolete") // Runs are also added and removed in the middle.
     private final LinkedList<Run<R>> runs = new LinkedList<>();
 
     private long lastIndex = Long.MAX_VALUE;
 
-    /// Callers with consecutive entries; null where nobody waits any more.
+    /// Callers with consecutive entries; null where the future is already complete.
     private record Run<R>(EntryId first, List<@Nullable Command<R>> callers) {
         long end() {
             return first.index() + callers.size();
@@ -44,8 +44,8 @@ final class CommandsAwaitingApply<R> {
         }
     }
 
-    /// Adds `callers`, whose commands are the entries from `first` on. Callers at or before
-    /// `applied`, or of an earlier term, cannot be answered any more.
+    /// Adds `callers`, whose commands are the entries from `first` on. Fails those at or before
+    /// `applied`, or of an earlier term, because their results are no longer available.
     void add(EntryId first, List<Command<R>> callers, EntryId applied) {
         var run = new Run<>(first, new ArrayList<@Nullable Command<R>>(callers));
         run.remove(first.index(), applied.index() + 1, CommandsAwaitingApply::failUnknown);
@@ -78,8 +78,8 @@ final class CommandsAwaitingApply<R> {
         place.add(run);
     }
 
-    /// The caller whose command is the applied entry `id`; null if nobody waits for it. Callers
-    /// before it fail, because the result of their commands is unknown here.
+    /// The caller whose command is the applied entry `id`; null if there is none. Fails earlier
+    /// callers, because their results are unknown here.
     @Nullable Command<R> take(EntryId id) {
         while (!runs.isEmpty() && runs.getFirst().end() <= id.index()) {
             runs.removeFirst().remove(0, id.index(), CommandsAwaitingApply::failUnknown);
@@ -99,7 +99,7 @@ final class CommandsAwaitingApply<R> {
         return null;
     }
 
-    /// A snapshot contains everything up to `index`, so the results of these commands are unknown
+    /// A snapshot covers everything up to `index`, so the results of these commands are unknown
     /// here.
     void passOver(long index) {
         for (Iterator<Run<R>> each = runs.iterator(); each.hasNext(); ) {
@@ -111,7 +111,7 @@ final class CommandsAwaitingApply<R> {
         }
     }
 
-    /// Terms never decrease along the log. So no command of an earlier term will be applied any
+    /// Terms never decrease along the log, so no command of an earlier term will be applied any
     /// more, even at a later index.
     void enter(long term) {
         for (Iterator<Run<R>> each = runs.iterator(); each.hasNext(); ) {
@@ -132,29 +132,29 @@ final class CommandsAwaitingApply<R> {
     private static <R> void failUnknown(Command<R> caller) {
         caller.fail(
                 new RaftException.OutcomeUnknown(
-                        "its place in the log was passed before it was known; the command may have"
-                                + " been applied"));
+                        "the result is unknown because this member has already applied"
+                                + " past the command's index; the command may have been applied"));
     }
 
     /// Two leaders may have used the same index, and either command may still be committed.
     private static <R> void failReplaced(Command<R> caller) {
         caller.fail(
                 new RaftException.OutcomeUnknown(
-                        "the leader changed before the command was committed; another command may"
-                                + " take its place, or may not"));
+                        "the leader changed before the command was committed; it may or"
+                                + " may not be applied"));
     }
 
     private static <R> void failRemoved(Command<R> caller) {
         caller.fail(
                 new RaftException.OutcomeUnknown(
-                        "this member was removed from its group before it learned what became"
-                                + " of the command; ask another member"));
+                        "this member was removed from its group before it learned the"
+                                + " outcome of the command; try another member"));
     }
 
     private static <R> void supersede(Command<R> caller) {
         caller.fail(
                 new RaftException.Superseded(
-                        "the leader changed before the command was committed; it was not applied"
-                                + " and can be tried again"));
+                        "the leader changed before the command was committed; it was not"
+                                + " applied and can be retried"));
     }
 }

@@ -15,26 +15,26 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Runs reads on their callers' threads while the apply lane is idle
+/// Runs reads on their callers' executors while the apply lane is idle
 /// ([io.balsa.raft.node.RequestOptions#readingOn]). These threads never wait for the lane.
 final class DirectReads {
-    /// Who has it may use the state machine.
+    /// Guards the state machine.
     private final ReentrantLock turn = new ReentrantLock();
 
-    /// What the readers have not finished. They may be slow, or end without it.
+    /// Unfinished batches. An executor may be slow, or shut down without running them.
     private final Set<Batch> open = ConcurrentHashMap.newKeySet();
 
     private final BooleanSupplier mayRead;
     private final Consumer<List<Read<?>>> lane;
 
-    /// @param mayRead has the lane done all its work, and does the member still run?
+    /// @param mayRead whether the lane is idle and the member still running
     /// @param lane takes the reads that find the lane busy
     DirectReads(BooleanSupplier mayRead, Consumer<List<Read<?>>> lane) {
         this.mayRead = mayRead;
         this.lane = lane;
     }
 
-    /// Runs `task` while no read runs elsewhere.
+    /// Runs `task` while no direct read is running.
     void without(Runnable task) {
         turn.lock();
         try {
@@ -44,7 +44,7 @@ final class DirectReads {
         }
     }
 
-    /// Takes reads that need not wait for an entry, if all have the same reader.
+    /// Accepts reads whose index is already applied, provided that all have the same executor.
     boolean offer(List<Read<?>> queries) {
         var reader = reader(queries);
         if (reader == null || !mayRead.getAsBoolean()) {
@@ -96,7 +96,7 @@ final class DirectReads {
         return reader;
     }
 
-    /// The lane need not wait for the callbacks.
+    /// Callbacks run outside the lock, so that the lane does not wait for them.
     private void answer(List<Read<?>> queries) {
         for (var i = 0; i < queries.size(); i++) {
             var answer = lookIfIdle(queries.get(i));

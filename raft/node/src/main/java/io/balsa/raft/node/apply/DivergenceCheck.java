@@ -21,30 +21,30 @@ import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/// Detects members that have applied different entries, or have different states. Members send each
-/// other digests of what they have applied. A member that a majority contradicts stops itself; no
-/// other member can stop it. docs/decisions/0018 explains why.
+/// Detects members whose applied entries or states differ. Members exchange digests of what they
+/// have applied. A member that disagrees with a majority stops itself; no other member can stop it.
+/// docs/decisions/0018 explains why.
 ///
-/// Runs on the apply lane only, except [#hear].
+/// Runs on the apply lane only, except [#receive].
 public final class DivergenceCheck {
-    /// When nothing was applied for this time, members compare what they have.
+    /// Members compare digests after being idle for this long.
     static final long QUIET_NANOS = 200_000_000;
 
-    /// The time between further comparisons while nothing is applied: a message may have been lost,
-    /// or a member may have started.
+    /// The interval between further comparisons while idle: a message may have been lost, or a
+    /// member may have started.
     static final long REPEAT_NANOS = 10_000_000_000L;
 
     /// How many of its own digests a member keeps, for members that are behind.
     private static final int KEPT_DIGESTS_MAX = 1_024;
 
-    /// How many digests of others may wait to be compared. More are dropped.
+    /// How many received digests may be queued. Further ones are dropped.
     private static final int WAITING_DIGESTS_MAX = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
 
     private record Arrived(MemberId from, AppliedDigest digest) {}
 
-    /// This member's digest at an entry, and the digests of others that contradict it.
+    /// This member's digest at an entry, and the conflicting digests of others.
     private record Checkpoint(AppliedDigest own, SortedMap<MemberId, AppliedDigest> others) {}
 
     private final MemberId self;
@@ -70,18 +70,17 @@ public final class DivergenceCheck {
         applier.onSpan(this::tell);
     }
 
-    /// `from` has sent its digest. Called on threads of the transport; [#run] compares it.
+    /// Queues a digest for [#run] to compare. Called on transport threads.
     public void hear(MemberId from, AppliedDigest digest) {
         var _ = arrived.offer(new Arrived(from, digest));
     }
 
-    /// The members that contradict this one. Can be called on any thread.
+    /// The members that disagree with this one. Can be called on any thread.
     public SortedSet<MemberId> divergedFrom() {
         return new TreeSet<>(divergedFrom);
     }
 
-    /// Compares digests, after more may have been applied by time `now`. Returns the time of the
-    /// next call.
+    /// Compares digests after a run of the apply lane. Returns the time of the next call.
     public long run(long now) {
         var next = arrived.poll();
         while (next != null && !isClosed) {
@@ -119,7 +118,7 @@ public final class DivergenceCheck {
     }
 
     /// A member that is still behind sends its own digest when it reaches that entry. A member that
-    /// contradicts it answers.
+    /// disagrees responds with its own.
     private void compare(MemberId from, AppliedDigest theirs) {
         var membership = applier.membership();
         var checkpoint = checkpoints.get(theirs.lastIndex());
@@ -137,23 +136,23 @@ public final class DivergenceCheck {
         checkpoint.others().put(from, theirs);
         if (isOutvoted(checkpoint, membership)) {
             throw new DivergedException(
-                    ("it has diverged from its group: %s. Its data is wrong and is not used again."
-                                    + " Remove this member from the group, and add a new one with"
-                                    + " a new id and an empty folder")
+                    ("it has diverged from its group: %s. Its data is invalid and will"
+                                    + " not be used again. Remove this member, and add a new one with a"
+                                    + " new id and an empty data directory")
                             .formatted(differences(checkpoint)));
         }
         if (isNews) {
             LOG.error(
-                    "members {} and {} have diverged: {}. The one that a majority of the group"
-                            + " contradicts stops by itself. If neither does, one of them must be"
-                            + " replaced: see \"Members have diverged\" in the operations guide",
+                    "members {} and {} have diverged: {}. The one that disagrees with"
+                            + " a majority stops automatically. If neither stops, replace one"
+                            + " of them: see \"Members have diverged\" in the operations guide",
                     self,
                     from,
                     own.differenceTo(from, theirs));
         }
     }
 
-    /// Do a majority of the members agree with each other, and contradict this member?
+    /// Whether a majority agree with each other and disagree with this member.
     private static boolean isOutvoted(Checkpoint checkpoint, Membership membership) {
         var own = checkpoint.own();
         var others = checkpoint.others();

@@ -12,31 +12,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/// A request of a caller on this member, until it is answered. The inbox passes it on until it
-/// reaches the apply lane.
+/// A local caller's request that has not completed yet. It travels through the inbox to the apply
+/// lane.
 public sealed interface PendingRequest {
-    /// The time at which the caller gets an error instead of an answer, on the member's clock;
-    /// [Long#MAX_VALUE] for never.
+    /// The deadline, on the member's clock; [Long#MAX_VALUE] for none.
     long expiry();
 
     boolean isAnswered();
 
-    /// Does the caller have a callback on the answer?
+    /// Whether the caller has attached a callback to the future.
     boolean isFollowed();
 
-    /// The time is up.
+    /// Fails the request with a timeout.
     void expire();
 
     void fail(RaftException reason);
 
-    /// A command whose caller waits for the result.
+    /// A proposed command.
     ///
-    /// @param answer null if nobody waits
+    /// @param future null for fire-and-forget
     record Command<R>(
             ByteBuffer command, @Nullable CompletableFuture<Applied<R>> answer, long expiry)
             implements PendingRequest {
 
-        /// A command whose caller waits without a limit.
+        /// A command without a timeout.
         public Command(ByteBuffer command, CompletableFuture<Applied<R>> answer) {
             this(command, answer, Long.MAX_VALUE);
         }
@@ -73,12 +72,12 @@ public sealed interface PendingRequest {
         public void expire() {
             fail(
                     new RaftException.OutcomeUnknown(
-                            "no answer came in time; the command may have been applied, or may yet"
-                                    + " be"));
+                            "the request timed out; the command may have been applied, or may"
+                                    + " still be"));
         }
     }
 
-    /// A read of the state machine whose caller waits for the answer.
+    /// A read of the state machine.
     ///
     /// @param reader see [io.balsa.raft.node.RequestOptions#readingOn]; null for none
     record Read<T>(
@@ -88,17 +87,17 @@ public sealed interface PendingRequest {
             @Nullable Executor reader)
             implements PendingRequest {
 
-        /// Fails those of some reads whose time is up at `now`.
+        /// Fails the reads that have expired at `now`.
         static void expireDue(List<Read<?>> queries, long now) {
             queries.stream().filter(query -> query.expiry <= now).forEach(Read::expire);
         }
 
-        /// Runs the read and answers it, unless nobody waits any more.
+        /// Runs the query and completes the future, unless it is already complete.
         void ask() {
             look().run();
         }
 
-        /// Runs the read, unless nobody waits any more. Returns what gives the caller the answer.
+        /// Runs the query, unless the future is already complete. Returns a task that completes it.
         Runnable look() {
             if (answer.isDone()) {
                 return () -> {};
@@ -128,13 +127,12 @@ public sealed interface PendingRequest {
 
         @Override
         public void expire() {
-            fail(new RaftException.TimedOut("the read was not answered in time; try again"));
+            fail(new RaftException.TimedOut("the read timed out; retry"));
         }
     }
 
-    /// Returns `answer` in a form through which the caller cannot change the state machine.
-    /// Otherwise this member's data could differ from that of the others. Only buffers and byte
-    /// arrays are copied.
+    /// Returns `result` in a form through which the caller cannot modify the state machine, which
+    /// would make this member diverge. Only buffers and byte arrays are protected.
     @SuppressWarnings("unchecked") // Each is replaced by one of the same type.
     private static <T> T detached(T answer) {
         return switch (answer) {

@@ -5,12 +5,12 @@ import io.balsa.raft.node.RaftException;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// Reads that must see entries that are not applied yet. Runs on the apply lane only.
+/// Reads whose read index is not applied yet. Runs on the apply lane only.
 final class ReadsAwaitingApply {
     private final PriorityQueue<Reads> waiting = new PriorityQueue<>();
     private long lastIndex = Long.MAX_VALUE;
 
-    /// @param index the index that they must see
+    /// @param index their read index
     private record Reads(long index, List<PendingRequest.Read<?>> queries)
             implements Comparable<Reads> {
         @Override
@@ -35,7 +35,7 @@ final class ReadsAwaitingApply {
         all.forEach(reads -> add(reads.index(), reads.queries()));
     }
 
-    /// Runs the reads that can be answered, now that `appliedIndex` is applied.
+    /// Runs the reads whose read index is at most `appliedIndex`.
     void ask(long appliedIndex) {
         while (!waiting.isEmpty() && waiting.peek().index() <= appliedIndex) {
             waiting.remove().queries().forEach(PendingRequest.Read::ask);

@@ -5,7 +5,7 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 
-/// What a caller is told of a [Rejection] or a [ChangeRejection].
+/// Converts a [Rejection] or a [ChangeRejection] into the exception that the caller gets.
 public final class RefusalExceptions {
     private RefusalExceptions() {}
 
@@ -14,47 +14,48 @@ public final class RefusalExceptions {
             case Rejection.NotLeader(var leader) ->
                     new RaftException.NoLeader(
                             leader == null
-                                    ? "no leader is known at the moment; try again soon"
-                                    : "member " + leader + " leads now; try again");
+                                    ? "no leader is currently known; retry shortly"
+                                    : "member " + leader + " is the leader now; retry");
             case Rejection.TooManyUncommitted(var limit) ->
-                    overloaded("commands wait for a quorum", "uncommittedEntriesMax", limit);
+                    overloaded("commands waiting for a quorum", "uncommittedEntriesMax", limit);
             case Rejection.TooManyUncommittedBytes(var limit) ->
-                    overloaded("bytes of commands wait for a quorum", "uncommittedBytesMax", limit);
+                    overloaded(
+                            "bytes of commands waiting for a quorum", "uncommittedBytesMax", limit);
             case Rejection.TooManyUnapplied(var limit) ->
-                    overloaded("bytes wait to be applied", "unappliedBytesMax", limit);
+                    overloaded("bytes waiting to be applied", "unappliedBytesMax", limit);
             case Rejection.TooManyReads(var limit) ->
-                    overloaded("reads wait for a quorum", "waitingReadsMax", limit);
+                    overloaded("reads waiting for a quorum", "waitingReadsMax", limit);
             case Rejection.Transferring(var to) ->
                     new RaftException.NoLeader(
-                            "leadership is being handed over to member " + to + "; try again soon");
+                            "leadership is being transferred to member " + to + "; retry shortly");
             case Rejection.DiskFull() ->
                     new RaftException.DiskFull(
-                            "the leader's disk is full; make room on it, then try again");
+                            "the leader's disk is full; free some space, then retry");
             case Rejection.DiskStalled() ->
                     new RaftException.NoLeader(
-                            "the leader's disk does not answer, and no other member can take over;"
-                                    + " try again soon");
+                            "the leader's disk is stalled, and no other member can take over;"
+                                    + " retry shortly");
         };
     }
 
-    /// A limit is in the way.
+    /// A limit was exceeded.
     ///
-    /// @param what what there are too many of, as in "commands wait for a quorum"
+    /// @param what what there are too many of, as in "commands waiting for a quorum"
     /// @param limit the name of the limit
     public static RaftException.Overloaded overloaded(String what, String limit, long value) {
         return new RaftException.Overloaded(
-                limit,
-                "too many %s (%s = %d); slow down and try again".formatted(what, limit, value));
+                limit, "too many %s (%s = %d); back off and retry".formatted(what, limit, value));
     }
 
     public static RaftException.NoLeader removed() {
         return new RaftException.NoLeader(
-                "this member was removed from its group: ask another member");
+                "this member was removed from its group: try another member");
     }
 
     public static RaftException.TermMismatch otherTerm(long expected) {
         return new RaftException.TermMismatch(
-                "the command was meant for the leader of term %d, which leads no more"
+                ("the command was restricted to the leader of term %d, which is no"
+                                + " longer the leader")
                         .formatted(expected));
     }
 
@@ -67,90 +68,92 @@ public final class RefusalExceptions {
         return switch (reason) {
             case ChangeRejection.NotLeader(var leader) ->
                     leader == null
-                            ? "only the leader can do this, and none is known at the moment; try"
-                                    + " again soon"
-                            : "only the leader can do this: ask member %s at %s"
+                            ? "only the leader can do this, and none is currently known; retry"
+                                    + " shortly"
+                            : "only the leader can do this: send the request to member %s at %s"
                                     .formatted(leader, membership.addresses().get(leader));
             case ChangeRejection.NotReady() ->
-                    "the leader has just begun to lead and does not know the others yet; try again"
-                            + " soon";
+                    "the leader was just elected and has not heard from its followers"
+                            + " yet; retry shortly";
             case ChangeRejection.InProgress(var id) ->
-                    "the change that began with entry %s is not complete; wait for it, then look at"
+                    ("the change that began with entry %s is still in progress; wait"
+                                            + " for it, then check")
                                     .formatted(id)
                             + " the membership again";
             case ChangeRejection.TooManyNoOpChanges(var limit) ->
-                    ("too many changes that alter nothing wait for a quorum (unalteredChangesMax ="
-                                    + " %d); wait for these, then ask again")
+                    ("too many no-op changes waiting for a quorum (unalteredChangesMax"
+                                    + " = %d); wait for them, then retry")
                             .formatted(limit);
             case ChangeRejection.MembershipMismatch(var actual) ->
-                    "the membership is not the expected one any more, it is that of entry %s now;"
-                                    .formatted(actual)
-                            + " look at it again";
+                    "the membership has changed and is now that of entry %s;".formatted(actual)
+                            + " read it again";
             case ChangeRejection.GroupExists(var id) ->
-                    "this member belongs to a group already, with the membership of entry %s"
+                    ("this member already belongs to a group, with the membership of" + " entry %s")
                             .formatted(id);
-            case ChangeRejection.EmptyMembership() ->
-                    "no voter would be left, and with none the group could decide nothing any more";
+            case ChangeRejection.EmptyMembership() -> "the change would leave no voters";
             case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
-                    ("of the %d voters that there would be, only %d answer, which is no majority;"
-                                    + " start the others first")
+                    ("only a minority of the resulting voters is reachable (%d voters,"
+                                    + " %d reachable); start the others first")
                             .formatted(voters, answering);
             case ChangeRejection.MemberRelated about -> sentence(about);
             case ChangeRejection.TransferRelated about -> sentence(about);
             case ChangeRejection.LeadershipLost() ->
-                    "the leader stopped leading; the next one may complete the change or take it"
-                            + " back, and leaves those learners that it still waited for: look at"
-                            + " the membership, then ask again if need be";
+                    "the leader lost leadership; the next leader may complete or roll"
+                            + " back the change, and learners that were still catching up stay"
+                            + " learners: check the membership, then retry if necessary";
         };
     }
 
     private static String sentence(ChangeRejection.TransferRelated reason) {
         return switch (reason) {
             case ChangeRejection.Transferring(var to) ->
-                    "leadership is being handed over to member %s; ask that one, soon"
+                    ("leadership is being transferred to member %s; retry there" + " shortly")
                             .formatted(to);
             case ChangeRejection.TransferTimedOut(var to) ->
-                    "member %s did not take over in time; the leader is the same as before"
+                    ("the leadership transfer to member %s timed out; the leader is" + " unchanged")
                             .formatted(to);
             case ChangeRejection.NoQuorumToElect() ->
-                    "the leader's disk takes no writes, and without it too few members could write"
-                            + " to elect another leader; it goes on leading. Mend its disk, or"
-                            + " start members that are down, then ask again";
+                    "the leader's disk does not accept writes, and too few other"
+                            + " members are writable to elect a new leader, so it remains"
+                            + " leader. Repair its disk or start the members that are down,"
+                            + " then retry";
         };
     }
 
     private static String sentence(ChangeRejection.MemberRelated reason) {
         return switch (reason) {
             case ChangeRejection.UnknownMember(var member) ->
-                    ("the group has no member %s, or it does not have the role that the change "
-                                    + "needs")
+                    ("there is no member %s, or it does not have the role that the"
+                                    + " change requires")
                             .formatted(member);
             case ChangeRejection.MemberExists(var member) ->
-                    "the group has a member %s already, elsewhere or as a voter; if it moved,"
+                    ("member %s already exists, at another address or as a voter; if"
+                                            + " it moved,")
                                     .formatted(member)
                             + " change its address";
             case ChangeRejection.ReusedId(var member) ->
-                    "the id %s belonged to a member that was removed, and is never used again; give"
+                    ("the id %s belonged to a removed member and cannot be reused;" + " give")
                                     .formatted(member)
-                            + " the new member another one";
+                            + " the new member a different id";
             case ChangeRejection.NotCaughtUp(var member) ->
-                    "member %s lacks entries or does not answer, so it is a learner for now; ask"
-                                    .formatted(member)
-                            + " again when it is up to date";
+                    "member %s is behind or unreachable, so it remains a learner;".formatted(member)
+                            + " retry when it has caught up";
             case ChangeRejection.CancelledByRemoval(var member) ->
-                    "the change waited for member %s to catch up, and is off since somebody removed"
+                    ("the change was cancelled because member %s was removed while" + " catching")
                                     .formatted(member)
-                            + " it; look at the membership again";
+                            + " up; check the membership again";
             case ChangeRejection.NotAnInitialVoter(var member) ->
-                    "member %s is no voter of the first membership; tell one that is"
+                    ("member %s is not a voter of the initial membership; send the"
+                                    + " request to one that is")
                             .formatted(member);
             case ChangeRejection.NotAVoter(var member) ->
-                    "member %s does not vote, so it cannot lead; make it a voter first"
+                    ("member %s is not a voter, so it cannot become leader; promote it" + " first")
                             .formatted(member);
             case ChangeRejection.TooFarBehind(var member) ->
-                    "member %s does not answer or lacks too many entries to lead; wait until it has"
+                    ("member %s is unreachable or too far behind to become leader;"
+                                            + " wait until it has")
                                     .formatted(member)
-                            + " caught up, or name another one";
+                            + " caught up, or choose another member";
         };
     }
 }

@@ -1,4 +1,4 @@
-/// The apply lane: applies committed entries and answers callers.
+/// The apply lane: applies committed entries and completes callers' futures.
 ///
 /// Start with [Applier].
 @NullMarked

@@ -6,7 +6,7 @@ import io.balsa.raft.log.Entry;
 /// whose index is a multiple of [#SPAN_ENTRIES]. Runs on the apply lane only.
 ///
 /// The digest combines, in order, the term of each entry with the CRC32C and length of its payload.
-/// A different payload stays undetected once in four billion times.
+/// A different payload goes undetected with a probability of one in four billion.
 public final class EntriesDigest {
     public static final int SPAN_ENTRIES = 1_024;
 
@@ -47,7 +47,7 @@ public final class EntriesDigest {
         return value;
     }
 
-    /// Does a span end with the entry at `index`?
+    /// Whether the entry at `index` ends a span.
     public static boolean isEnd(long index) {
         return index % SPAN_ENTRIES == 0;
     }

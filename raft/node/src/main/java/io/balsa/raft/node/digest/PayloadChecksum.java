@@ -10,7 +10,7 @@ public final class PayloadChecksum {
     private final CRC32C checksum = new CRC32C();
     private final byte[] piece = new byte[PIECE_BYTES];
 
-    /// Copies through an array of its own. The JDK would allocate a copy of a read-only buffer each
+    /// Copies through a reusable array; the JDK would allocate a copy of a read-only buffer each
     /// time.
     public int of(ByteBuffer payload) {
         checksum.reset();
