@@ -1,4 +1,4 @@
-/// Runs a member of a group: the event loop, threads and clock around the protocol.
+/// Runs a member of a Raft group: the event loop, threads and clock around the protocol.
 module io.balsa.raft.node {
     requires transitive io.balsa.raft.core;
     requires transitive io.balsa.raft.log;

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// Waits until everything is applied that the group had committed: repeats a linearizable read
+/// Waits until everything that the group had committed is applied: retries a linearizable read
 /// until a leader confirms it (Raft thesis §6.4).
 final class ReadBarrier {
     private final Await await;
@@ -16,8 +16,7 @@ final class ReadBarrier {
     private final Function<Duration, CompletableFuture<RaftState>> read;
     private final CompletableFuture<RaftState> answer = new CompletableFuture<>();
 
-    /// @param read runs a linearizable read of the member's state, which is answered within the
-    ///   given time
+    /// @param read runs a linearizable read of the member's state, with the given timeout
     ReadBarrier(
             Await await,
             RaftSetup<?> setup,
@@ -64,11 +63,11 @@ final class ReadBarrier {
                         });
     }
 
-    /// Not at once, because the member that refused needs a moment.
+    /// Backs off for one heartbeat interval.
     private void retry(long deadline) {
         var pause = Duration.ofNanos(setup.timing().heartbeatNanos());
         var _ =
-                await.until("a moment", _ -> false, pause)
+                await.until("the retry delay", _ -> false, pause)
                         .whenComplete((_, failure) -> {
                             if (failure.getClass() == RaftException.TimedOut.class
                                     && !answer.isDone()) {

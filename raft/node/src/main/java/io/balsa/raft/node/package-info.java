@@ -1,23 +1,24 @@
-/// Runs a member of a group. This package is the public API for programs that embed Raft.
+/// Runs a member of a Raft group. This package is the public API for applications that embed Raft.
 ///
-/// Programs use a [RaftNode]. To start one, create a [RaftSetup] with a [StateMachine] and a
+/// Applications use a [RaftNode]. To start one, create a [RaftSetup] with a [StateMachine] and a
 /// [RaftSetup.Environment]: a [NodeRuntime] (clock and threads), a log store (disk) and a
-/// [Transport] (network). The simulator replaces only this world. What a member measures is in
-/// [io.balsa.raft.node.metrics], and its threads and clock are in [io.balsa.raft.node.runtime].
+/// [Transport] (network). The simulator replaces only this environment. A member's metrics are in
+/// [io.balsa.raft.node.metrics], and its threads and clock in [io.balsa.raft.node.runtime].
 ///
-/// Inside, work runs on lanes. Each has its own queue, and there are no locks:
+/// Internally, work runs on *lanes*: serial executors, each with its own queue.
 ///
-/// - the event loop (`EventLoop`) alone uses the protocol core: it passes everything that has
-///   queued up to the core, then carries out the effects
-/// - the disk lane (`DiskWriter`) writes everything that has queued up at once, then sends the
-///   messages that waited for it
-/// - the apply lane (`Applier`) alone uses the state machine, and answers callers
-/// - the read lane (`LogReader`) reads old entries for followers that are behind
+/// - the event loop (`EventLoop`) owns the protocol core: it steps the core with all queued input,
+///   then executes the effects
+/// - the disk lane (`DiskWriter`) writes all queued entries in one batch, then sends the messages
+///   that depend on them
+/// - the apply lane (`Applier`) owns the state machine, and completes callers' futures
+/// - the read lane (`LogReader`) reads uncached entries for followers that are behind
 /// - the snapshot lane (`SnapshotBuilder`) writes snapshots while commands are applied
-/// - the transfer lane (`SnapshotTransferLane`) sends snapshots to other members and receives them
+/// - the transfer lane (`SnapshotTransferLane`) sends and receives snapshots
 ///
-/// `PendingProposals` and `PendingReads` keep the callers between question and answer;
-/// `RecentEntries` keeps the end of the log in memory.
+/// `PendingProposals` and `PendingReads` track requests in flight; `EntryCache` keeps the tail of
+/// the log in memory. All subpackages may use the public types of this package, which calls into
+/// the implementation only through the `loop` package.
 @NullMarked
 package io.balsa.raft.node;
 

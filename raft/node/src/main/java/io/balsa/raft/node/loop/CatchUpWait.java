@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/// Checks the leader's state until a follower has caught up, or waiting makes no sense any more.
+/// Checks the leader's state until a follower has caught up, or no longer can.
 public final class CatchUpWait {
     private final MemberId member;
     private final long lagEntriesMax;
@@ -28,9 +28,9 @@ public final class CatchUpWait {
         this.onProgress = onProgress;
     }
 
-    /// Has it caught up?
+    /// Whether the follower has caught up.
     ///
-    /// @throws CompletionException with the refusal, when waiting makes no sense any more
+    /// @throws CompletionException with the rejection, if the wait can no longer succeed
     public boolean isOver(RaftState state) {
         var refusal = refusal(state);
         if (refusal != null) {
@@ -46,8 +46,9 @@ public final class CatchUpWait {
             return hasLed
                     ? new RaftException.ChangeRejected(
                             new ChangeRejection.LeadershipLost(),
-                            "this member does not lead any more, so it cannot tell how far"
-                                    + " member %s is; ask the next leader".formatted(member))
+                            ("this member is no longer the leader, so it cannot track the"
+                                            + " progress of member %s; retry on the next leader")
+                                    .formatted(member))
                     : RefusalExceptions.asException(
                             new ChangeRejection.NotLeader(state.leader()), membership);
         }

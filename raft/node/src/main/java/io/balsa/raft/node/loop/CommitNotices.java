@@ -12,32 +12,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/// The event loop's link to other members. It holds commit notices of a leader back, so that they
-/// travel with the next entries: see docs/decisions/0015. For the protocol, the network is a little
-/// slower. Runs on the event loop only, unless stated otherwise.
+/// The event loop's link to other members. It delays a leader's commit notices so that the commit
+/// index can be piggybacked on the next entries: see docs/decisions/0015. To the protocol, this
+/// looks like a slightly slower network. Runs on the event loop only, unless stated otherwise.
 final class CommitNotices implements Transport.Link {
-    /// How long a notice may wait for the leader's own callers, whose next commands bring entries.
+    /// How long a notice may wait for the next proposals of the leader's own callers.
     private static final long HOLD_NANOS_MAX = 250_000;
 
     private final Transport.Link link;
     private final LongSupplier answeredIndex;
     private final Map<MemberId, CommitNotice> held = new TreeMap<>();
 
-    /// Members whose callers wait for the entry at this index, because these members forwarded its
-    /// command.
+    /// Members that forwarded the command at this index, and whose callers wait for its commit.
     private final Map<MemberId, Long> awaited = new TreeMap<>();
 
     private volatile boolean isHolding;
     private long until = Long.MAX_VALUE;
     private long deadline = Long.MAX_VALUE;
 
-    /// @param answeredIndex the index up to which this member's callers were answered
+    /// @param completedIndex the index up to which local callers' futures are complete
     CommitNotices(Transport.Link link, LongSupplier answeredIndex) {
         this.link = link;
         this.answeredIndex = answeredIndex;
     }
 
-    /// Is a notice waiting until more is applied? Can be called on any thread.
+    /// Whether a notice is held until more is applied. Can be called on any thread.
     boolean isHolding() {
         return isHolding;
     }
@@ -62,7 +61,8 @@ final class CommitNotices implements Transport.Link {
         link.send(to, message);
     }
 
-    /// Does a caller on that member wait for this commit? That member answers its callers itself.
+    /// Whether a caller on that member waits for this commit. That member completes its callers'
+    /// futures itself.
     private boolean isAwaited(MemberId to, CommitNotice notice) {
         var index = awaited.get(to);
         if (index != null && index <= notice.commit()) {
@@ -71,7 +71,7 @@ final class CommitNotices implements Transport.Link {
         return index != null;
     }
 
-    /// Entries contain the commit index, too.
+    /// `AppendEntries` carries the commit index too.
     private void onAppend(MemberId to, AppendEntries append) {
         var notice = held.get(to);
         if (notice != null && notice.commit() <= append.commit()) {
@@ -88,15 +88,17 @@ final class CommitNotices implements Transport.Link {
         }
     }
 
-    /// The turn that began at `now` ends. Sends the notices that have waited long enough.
+    /// Called at the end of the iteration that began at `now`. Sends the notices that are due.
     ///
-    /// @param isMoreDue are there proposals that will soon become entries?
+    /// @param isMoreDue whether proposals are about to become entries
     void look(long now, boolean isMoreDue) {
         if (held.isEmpty()) {
             until = Long.MAX_VALUE;
         } else {
             until = Math.min(until, now + HOLD_NANOS_MAX);
-            isHolding = true; // Before it asks who was answered: the apply lane looks afterwards.
+            isHolding =
+                    true; // Set before reading the completed index; the apply lane does the
+                          // reverse.
             if (!isMoreDue && (now >= until || isAllAnswered())) {
                 held.forEach((to, notice) -> link.send(to, PeerMessage.Protocol.alone(notice)));
                 held.clear();

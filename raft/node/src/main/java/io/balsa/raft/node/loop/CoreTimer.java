@@ -5,12 +5,12 @@ import io.balsa.raft.core.Timing;
 
 import org.jspecify.annotations.Nullable;
 
-/// Tells the core when its deadline has passed. The core may then decide that followers or the
-/// leader are silent.
+/// Notifies the core when its deadline has passed. The core may then conclude that its followers or
+/// its leader are unresponsive.
 ///
-/// A member that was paused, for example by a busy machine, first listens for a while. Messages may
-/// be waiting to be read, and the others cannot have answered questions that were not sent. Runs on
-/// the event loop only.
+/// A member that was paused, for example on an overloaded machine, first gets a grace period:
+/// messages may be waiting to be read, and peers cannot have responded to heartbeats that were
+/// never sent. Runs on the event loop only.
 final class CoreTimer {
     private final long toleranceNanos;
     private final long listeningNanos;
@@ -36,7 +36,8 @@ final class CoreTimer {
         return new Event.TimePassed();
     }
 
-    /// The time of the next check, given the core's deadline. Call this at the end of each turn.
+    /// The time of the next check, given the core's deadline. Call this at the end of each
+    /// iteration.
     long deadline(long deadline, long now) {
         isListening &= deadline <= now;
         return isListening ? listensUntil : deadline;

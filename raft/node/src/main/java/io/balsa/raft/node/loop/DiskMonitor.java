@@ -8,8 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.Locale;
 
-/// Finds out whether this member's disk accepts writes, by how long they take. Runs on the event
-/// loop only.
+/// Detects a stalled or full disk from the progress of writes. Runs on the event loop only.
 final class DiskMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
 
@@ -19,13 +18,13 @@ final class DiskMonitor {
     private final Logger log;
     private DiskState state = DiskState.WRITABLE;
 
-    /// The last finished write, and the time since which the next one is awaited.
+    /// The last completed write, and since when the next one has been pending.
     private long written;
 
     private long since;
     private boolean isWaiting;
 
-    /// @param timeoutNanos how long a write may take
+    /// @param timeoutNanos how long a write may take before the disk counts as stalled
     DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos) {
         this(self, writer, timeoutNanos, LOG);
     }
@@ -37,7 +36,7 @@ final class DiskMonitor {
         this.log = log;
     }
 
-    /// The state of the disk at time `now`. Call this in every turn.
+    /// The state of the disk at time `now`. Call this in every iteration.
     DiskState look(long now) {
         var present = writer.written();
         if (writer.isIdle()) {
@@ -66,14 +65,15 @@ final class DiskMonitor {
     private void tell(DiskState next, long now) {
         if (next == DiskState.STALLED) {
             log.error(
-                    "member {}: the disk has not answered for {} s: {} waits. This member does not"
-                            + " lead, vote or acknowledge anything new until it answers, unless"
-                            + " nobody else can write either",
+                    "member {}: the disk has been stalled for {} s: {} is pending."
+                            + " Until it recovers, this member does not lead, vote or"
+                            + " acknowledge new entries, unless no other member can write"
+                            + " either",
                     self,
                     String.format(Locale.ROOT, "%.1f", (now - since) / 1e9),
                     writer.current());
         } else if (state == DiskState.STALLED) {
-            log.info("member {}: the disk answers again; this member takes part as before", self);
+            log.info("member {}: the disk has recovered; resuming normal operation", self);
         }
     }
 

@@ -25,15 +25,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/// The disk lane. It writes everything that has queued up at once (group commit), then sends the
-/// messages that waited for it.
+/// The disk lane. It writes all queued jobs in one batch (group commit), then sends the messages
+/// that depend on them.
 final class DiskWriter {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
 
-    /// The largest write, so that the first in the queue need not wait for the last.
+    /// The maximum batch size, which bounds the latency of the first job in a batch.
     private static final long BATCH_BYTES_MAX = 8 << 20;
 
-    /// The time between attempts to write to a full disk.
+    /// The retry interval for writes to a full disk.
     private static final long FULL_RETRY_NANOS = 500_000_000;
 
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
@@ -48,7 +48,7 @@ final class DiskWriter {
     private boolean hasFailed;
     private volatile boolean isFull;
 
-    /// The last job that was added, which only the event loop does, and the last that is finished.
+    /// The last job added (only by the event loop), and the last one completed.
     private long added;
 
     private volatile long done;
@@ -56,16 +56,16 @@ final class DiskWriter {
     /// The write in progress.
     private volatile @Nullable Batch current;
 
-    /// The last entry of the log after all writes that were taken from the queue.
+    /// The last index of the log after all dequeued writes.
     private long lastIndex;
 
-    /// A write, and the messages to send when it is finished.
+    /// A write, and the messages to send once it is durable.
     ///
-    /// @param write null if there is nothing to write, only something to wait for
+    /// @param write null if the job only waits for earlier writes
     record Job(long sequence, @Nullable LogWrite write, List<Send> then) {}
 
-    /// @param link the way to the others
-    /// @param inbox hears of what is done
+    /// @param link the link to other members
+    /// @param inbox receives completion events
     DiskWriter(
             RaftSetup.Environment environment,
             Transport.Link link,
@@ -87,36 +87,35 @@ final class DiskWriter {
         lane.wake();
     }
 
-    /// Purges the log up to `through`, inclusive, soon. Nobody waits for it.
+    /// Purges the log up to `through`, inclusive, asynchronously.
     void purge(EntryId through) {
         purge.set(through);
         lane.wake();
     }
 
-    /// Is everything finished that was added? Called on the event loop, which is told of each job
-    /// that finishes after this was false.
+    /// Whether all added jobs are complete. Called on the event loop, which is notified of each job
+    /// that completes after this returned false.
     boolean isIdle() {
         return done >= added;
     }
 
-    /// The number of the last finished job.
+    /// The sequence number of the last completed job.
     long written() {
         return done;
     }
 
-    /// Describes the write in progress, for people. Can be called on any thread.
+    /// Describes the write in progress, for log messages. Can be called on any thread.
     String current() {
         var batch = current;
         return batch == null ? "a write" : "a write of %,d bytes of entries".formatted(batch.bytes);
     }
 
-    /// Does the disk have no room at the moment?
+    /// Whether the disk is currently full.
     boolean isFull() {
         return isFull;
     }
 
-    /// One run of the lane: writes everything that has queued up, in as few writes as the limit
-    /// allows.
+    /// One run of the lane: writes all queued jobs, in as few batches as the limit allows.
     void run() {
         purge();
         if (stranded != null) {
@@ -145,9 +144,9 @@ final class DiskWriter {
         }
     }
 
-    /// Does the job drop entries? What waited for the jobs before may speak of them, so it must
-    /// leave first: a member says nothing of its log that is not on its disk when it says so
-    /// (Figure 2).
+    /// Whether the job truncates the log. Messages of earlier jobs may refer to the truncated
+    /// entries, so they must be sent first: a member only reports log state that is on its disk at
+    /// that time (Figure 2).
     private boolean takesBack(Job job) {
         var write = job.write();
         return write != null && (write.reset() != null || write.keepThrough() < lastIndex);
@@ -177,7 +176,7 @@ final class DiskWriter {
         } catch (DiskFullException e) {
             strand(batch, e);
         } catch (IOException | RuntimeException | Error e) {
-            hasFailed = true; // A failed sync must not be tried again: the disk may lie.
+            hasFailed = true; // Never retry a failed fsync: it may falsely succeed.
             onFailure.accept(e);
         }
     }
@@ -197,25 +196,25 @@ final class DiskWriter {
         }
         if (isFull) {
             isFull = false;
-            LOG.info("the disk has room again; writing goes on");
+            LOG.info("disk space is available again; resuming writes");
         }
     }
 
-    /// Nothing was written, so the same write can be repeated.
+    /// Nothing was written, so the same write can be retried.
     private void strand(Batch batch, DiskFullException reason) {
         stranded = batch;
         if (!isFull) {
             isFull = true;
-            LOG.error("no new writes until there is room: {}", reason.getMessage());
+            LOG.error("writes are suspended until disk space is freed: {}", reason.getMessage());
         }
     }
 
-    /// Ends the lane. Returns false when the write under way takes longer than `nanos`.
+    /// Stops the lane. Returns false if the current write takes longer than `nanos`.
     boolean closeWithin(long nanos) {
         return lane.closeWithin(nanos);
     }
 
-    /// Several jobs combined. Only the first may drop entries.
+    /// Several jobs combined. Only the first may truncate the log.
     private static final class Batch {
         /// The entries of the first job, until another one adds to them.
         private List<Entry> entries = List.of();

@@ -21,8 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the payloads of entries. The core names ranges of the log; this class supplies their
-/// entries for the disk, other members and the state machine. Runs on the event loop only.
+/// Resolves entry payloads. The core refers only to log ranges; this class supplies their entries
+/// for the disk, other members and the state machine. Runs on the event loop only.
 final class EntryPayloads {
     private final Lanes<?> lanes;
     private final DiskWriter writer;
@@ -32,8 +32,8 @@ final class EntryPayloads {
     private final EntrySizeTable sizes;
     private final RecentEntries recent;
 
-    /// What came with the events of this turn, until the core has said what of it belongs into the
-    /// log: entries one by one, and runs of consecutive ones.
+    /// Entries that arrived with this iteration's events, staged until the core has decided which
+    /// of them to append: single entries, and consecutive runs.
     private final Map<EntryId, Entry> stagedSingly = new HashMap<>();
 
     private final List<List<Entry>> stagedRuns = new ArrayList<>();
@@ -42,7 +42,7 @@ final class EntryPayloads {
     private long handedOver;
 
     /// @param link the link to other members
-    /// @param entryCacheBytesMax the most bytes to keep in memory
+    /// @param entryCacheBytesMax the size of the entry cache
     EntryPayloads(
             RestoredState restoredState,
             Lanes<?> lanes,
@@ -59,15 +59,14 @@ final class EntryPayloads {
         handedOver = state.commitIndex();
     }
 
-    /// Entries of consecutive indexes that may belong into the log, as the core will say before the
-    /// turn is over.
+    /// Stages consecutive entries that the core may append before the iteration ends.
     void stage(List<Entry> run) {
         if (!run.isEmpty()) {
             stagedRuns.add(run);
         }
     }
 
-    /// An entry that may be added to the log.
+    /// Stages an entry that the core may append.
     void stage(Entry entry) {
         stagedSingly.put(entry.id(), entry);
     }
@@ -119,7 +118,7 @@ final class EntryPayloads {
                 && run.getFirst().id().equals(slice.termStarts().getFirst());
     }
 
-    /// Adds what the staged runs have from `id` on, as far as it is what the slice names.
+    /// Adds the staged entries from `id` on, as far as they match the slice.
     private boolean addRun(EntryId id, LogSlice slice, List<Entry> entries) {
         for (var run : stagedRuns.reversed()) {
             var place = id.index() - run.getFirst().id().index();
@@ -163,8 +162,8 @@ final class EntryPayloads {
         }
     }
 
-    /// Passes committed entries to the apply lane, and returns their bytes. If that lane is far
-    /// behind, it reads them from disk, so that they do not fill the memory.
+    /// Passes committed entries to the apply lane, and returns their size. If that lane is far
+    /// behind, it reads them from disk instead, which bounds memory use.
     long commit(long index) {
         var isNear = recent.has(applier.appliedIndex() + 1);
         var entries = isNear ? recent.between(handedOver + 1, index) : null;
@@ -187,7 +186,7 @@ final class EntryPayloads {
         lanes.purge(through);
     }
 
-    /// The turn has ended: removes staged entries, and recent ones up to `settledThrough`.
+    /// Ends the iteration: discards staged entries, and evicts cached ones up to `settledThrough`.
     void tidy(long settledThrough) {
         stagedSingly.clear();
         stagedRuns.clear();

@@ -29,18 +29,44 @@ import org.slf4j.LoggerFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The event loop. Only this lane uses the protocol core. In each turn, it passes everything that
-/// has queued up to the core, then carries out the effects: one write, and one message for each
-/// follower. It makes no decisions of the protocol, and waits only for its inbox.
+/// The event loop of one member: the shell around the protocol core. Each iteration drains a
+/// bounded batch from the [Inbox], steps the core with it, and executes the resulting effects, so a
+/// whole batch costs one log write and one message per follower. The loop makes no protocol
+/// decisions.
+///
+/// **Threads.** Only this lane touches the core and the pending proposals, reads and changes, so
+/// they need no locks. It never blocks, and may share the transport's I/O thread. Disk writes go to
+/// [DiskWriter], reads of uncached entries to [LogReader], committed entries to [Applier],
+/// snapshots to their own lanes; their completions come back as inbox items. Futures are completed
+/// on other threads ([CallerReplies]), so that no callback can stall the loop.
+///
+/// **Invariants.** The order within an iteration matters:
+///
+/// - The clock is read once, after the inbox is drained, so no message is stamped earlier than it
+///   arrived. Leader leases depend on this (docs/internals/lease-reads.md).
+/// - Peer messages are processed before timers, so a queued heartbeat prevents an election; and
+///   timers before batched proposals and reads, so a leader that steps down does not accept them.
+/// - The core never sees payloads. They are staged in [EntryPayloads] until the same iteration's
+///   effects say which of them to append.
+/// - A message that depends on a write, such as a vote or an acknowledgement, is part of the
+///   `Persist` effect, and the disk lane sends it only once the write is durable. A leader's
+///   `AppendEntries` are sent in parallel with its own write (Raft thesis §10.2.1).
+/// - The new state is published before the futures of membership changes complete.
+///
+/// **Failures and crashes.** The loop holds no durable state. A crash loses queued requests and
+/// unfinished writes, which this member has not acknowledged; [RestoredState] rebuilds the core's
+/// state from the log and the newest snapshot. An exception in an iteration stops the member
+/// ([FailFastRuntime]), and [#failAll] then fails pending requests with an error that says whether
+/// they may have been applied.
 final class EventLoop<R> {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
 
-    /// The most items in one turn, so that the first effects need not wait for the last item.
-    /// Answers of followers wait for whole turns, too: if turns were long, a busy leader would hear
-    /// them too late and step down.
+    /// The maximum number of items per iteration, which bounds the latency of the first effects.
+    /// Followers' responses also wait for whole iterations: if those were long, a busy leader would
+    /// see them too late and step down.
     private static final int TURN_ITEMS_MAX = 1_024;
 
-    /// How long to wait for a leader's answer, in longest election timeouts.
+    /// How long to wait for the leader's response, in maximum election timeouts.
     private static final int PATIENCE_TIMEOUTS = 10;
 
     private final RaftSetup<R> setup;
@@ -101,13 +127,13 @@ final class EventLoop<R> {
                 new DiskMonitor(setup.member(), lanes.writer(), setup.timing().electionMinNanos());
     }
 
-    /// Are a few proposals waiting for more? Then the event loop will soon check by itself. Can be
-    /// called on any thread.
+    /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
+    /// its own. Can be called on any thread.
     boolean isGathering() {
         return proposals.isQuiet();
     }
 
-    /// Does the event loop continue when more is applied? Can be called on any thread.
+    /// Whether the loop must be woken when more is applied. Can be called on any thread.
     boolean awaitsAnswers() {
         return isGathering() || link.isHolding();
     }
@@ -116,14 +142,14 @@ final class EventLoop<R> {
         return statePublisher;
     }
 
-    /// One run of the lane. Returns the time of the next one.
+    /// Runs one iteration. Returns the time of the next one.
     long turn() {
         proposals.look();
         inbox.drain(TURN_ITEMS_MAX, taken::add);
         now =
                 setup.environment()
                         .runtime()
-                        .now(); // After what it is the time of: docs/internals/lease-reads.md.
+                        .now(); // Must follow the drain: docs/internals/lease-reads.md.
         taken.forEach(this::take);
         taken.clear();
         lookAtDisk();
@@ -159,8 +185,8 @@ final class EventLoop<R> {
         }
     }
 
-    /// After the messages, which may show that nobody is silent. Before the requests, which a
-    /// member that stops leading must not accept.
+    /// Runs after the messages, which may show that peers are alive, and before the requests, which
+    /// a leader that steps down must not accept.
     private void lookAtTime() {
         var due = timer.look(raft.deadline(), now);
         if (due != null) {
@@ -178,7 +204,7 @@ final class EventLoop<R> {
         return Math.min(core, Math.min(others, requests));
     }
 
-    /// Tells those who wait for what will not come.
+    /// Fails requests that have timed out or can no longer complete.
     private void giveUp() {
         if (!hasLeft && isRemoved(raft)) {
             hasLeft = true;
@@ -189,8 +215,8 @@ final class EventLoop<R> {
         timeouts.expire(now);
     }
 
-    /// A removed member gets no more entries, so it could not answer. A removed leader continues
-    /// until it has handed over.
+    /// A removed member gets no more entries, so it cannot complete requests. A removed leader
+    /// continues until it has transferred leadership.
     static boolean isRemoved(Raft raft) {
         return raft.membershipStatus() == MembershipStatus.REMOVED
                 && !(raft.role() instanceof Role.Leader);
@@ -258,13 +284,13 @@ final class EventLoop<R> {
         }
     }
 
-    /// The leader changes the group. Others forward the change to it.
+    /// The leader executes the change; other members forward it to the leader.
     private void change(Inbox.Item.ChangeGroup<R> item) {
         var leader = raft.leader();
         if (item.isForwarded() && leader != null && !leader.equals(setup.member())) {
             forwardedChanges.forward(item.what(), leader, item.answer(), now);
         } else if (item.what() instanceof PeerMessage.GroupChange.CatchUp) {
-            // The leader was another one a moment ago, or this one leads now.
+            // The leader has changed since the request was made.
             var lost = new PeerMessage.ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
             changes.reply(changes.answering(item.answer(), lost));
         } else {
@@ -282,14 +308,17 @@ final class EventLoop<R> {
     private void receive(MemberId from, PeerMessage message) {
         switch (message) {
             case PeerMessage.Protocol protocol when !protocol.isWhole() ->
-                    LOG.warn("dropped a message of member {} whose entries do not fit it", from);
+                    LOG.warn(
+                            "dropped a message from member {} whose entries do not match its"
+                                    + " log range",
+                            from);
             case PeerMessage.Protocol(var protocol, var entries) -> {
                 if (raft.isImplausibleTerm(protocol.term())) {
                     operatorLog.onImplausibleTerm(from, protocol.term(), raft.term(), now);
                 }
                 step(new Event.Received(from, protocol));
                 if (raft.term() == protocol.term() && from.equals(raft.leader())) {
-                    log.stage(entries); // Those of anybody else do not get into the log.
+                    log.stage(entries); // Only the leader's entries can be appended.
                 }
             }
             case PeerMessage.Proposal passedOn -> proposals.onPassedOn(from, passedOn, this::step);
@@ -300,7 +329,7 @@ final class EventLoop<R> {
             case PeerMessage.ChangeResponse answer -> forwardedChanges.onAnswer(from, answer, now);
             case PeerMessage.SnapshotChunk _,
                     PeerMessage.SnapshotAck _,
-                    PeerMessage.AppliedDigest _ -> {} // Go another way.
+                    PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
         }
     }
 
@@ -334,7 +363,7 @@ final class EventLoop<R> {
             case Effect.Purge(var through) -> log.purge(through);
             case Effect.SendSnapshot(var to, var term) -> lanes.sendSnapshot(to, term);
             case Effect.CancelSnapshot(var to) -> lanes.cancelSnapshot(to);
-            case Effect.DiscardSnapshot _ -> {} // What it holds is committed, so it may stay.
+            case Effect.DiscardSnapshot _ -> {} // It holds only committed entries, so it can stay.
             case Effect.ReportRevert revert -> operatorLog.onRevert(revert);
         }
     }
@@ -343,14 +372,14 @@ final class EventLoop<R> {
         return now + PATIENCE_TIMEOUTS * setup.timing().electionMaxNanos();
     }
 
-    /// Fails commands and reads that other lanes are working on. Only call this when the lane has
-    /// ended.
+    /// Fails commands and reads that other lanes are working on. Only call this after the lane has
+    /// stopped.
     void refuseUnanswered(RaftException.Stopped perhaps) {
         timeouts.refuseAll(perhaps);
         lanes.applier().expireReads(Long.MAX_VALUE);
     }
 
-    /// Fails everybody who still waits. Only call this when the lane has ended.
+    /// Fails all pending requests. Only call this after the lane has stopped.
     void refuseAll(RaftException.Stopped never, RaftException.Stopped perhaps) {
         proposals.refuseAll(never, perhaps);
         reads.refuseAll(never);

@@ -5,8 +5,8 @@ import io.balsa.raft.node.runtime.NodeRuntime;
 
 import java.util.function.Consumer;
 
-/// A [NodeRuntime] that reports failures of lanes: `onFailure` is called with everything that a run
-/// throws. A member that has lost a lane would look alive and do only a part of its work.
+/// A [NodeRuntime] that passes everything that a lane throws to `onFailure`. Otherwise a member
+/// that has lost a lane would look alive but do only part of its work.
 public record FailFastRuntime(NodeRuntime runtime, Consumer<Throwable> onFailure)
         implements NodeRuntime {
     @Override

@@ -22,21 +22,21 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Changes of the membership and of the leader that members forward to the leader: those of this
-/// member's callers until the leader has answered, and those that this member got while it led.
-/// Runs on the event loop only.
+/// Membership changes and leadership transfers that are forwarded to the leader: those of local
+/// callers until the leader responds, and those that this member received as leader. Runs on the
+/// event loop only.
 ///
-/// A change may take long, because a learner must catch up. So the sender repeats its request from
-/// time to time, and the leader says whether the change is complete. It remembers each request, and
-/// makes no change twice.
+/// A change may take long, because a learner must catch up. So the sender retries periodically, and
+/// the leader responds with the current outcome. It remembers each request, and never executes a
+/// change twice.
 final class ForwardedChanges {
-    /// How many requests of this member's callers may wait for the leader.
+    /// How many local requests may be waiting for the leader.
     private static final int WAITING_MAX = 1_024;
 
-    /// How many requests of each member the leader remembers. Their senders wait for fewer.
+    /// How many requests per member the leader remembers; more than a sender can have pending.
     private static final int REMEMBERED_MAX = 4 * WAITING_MAX;
 
-    /// How long to wait for any answer of the leader, in longest election timeouts.
+    /// How long to wait for any response from the leader, in maximum election timeouts.
     private static final int PATIENCE_TIMEOUTS = 10;
 
     private final Raft raft;
@@ -47,7 +47,7 @@ final class ForwardedChanges {
     private final Map<MemberId, Map<Long, ChangeOutcome>> received = new TreeMap<>();
     private long last;
 
-    /// A request of a caller on this member, which `leader` has not answered yet.
+    /// A local request that `leader` has not completed yet.
     private static final class Waiting {
         private final MemberId leader;
         private final ChangeRequest request;
@@ -63,8 +63,7 @@ final class ForwardedChanges {
         }
     }
 
-    /// @param first where the numbers of requests begin, so that they are not those of an earlier
-    ///   run
+    /// @param first the start of the request ids, chosen to differ from those before a restart
     ForwardedChanges(
             Timing timing, Raft raft, Transport.Link link, PendingChanges changes, long first) {
         this.timing = timing;
@@ -74,7 +73,7 @@ final class ForwardedChanges {
         last = first;
     }
 
-    // ---- Of this member's callers ----
+    // ---- Local requests ----
 
     /// Forwards a change to `leader`.
     void forward(
@@ -85,7 +84,7 @@ final class ForwardedChanges {
         if (waiting.size() >= WAITING_MAX) {
             var refusal =
                     RefusalExceptions.overloaded(
-                            "changes wait for the leader", "forwardedChangesMax", WAITING_MAX);
+                            "changes waiting for the leader", "forwardedChangesMax", WAITING_MAX);
             changes.reply(() -> answer.completeExceptionally(refusal));
             return;
         }
@@ -118,20 +117,20 @@ final class ForwardedChanges {
         }
     }
 
-    /// Repeats requests, and gives up those that nobody answers.
+    /// Retries requests, and fails those that get no response.
     void look(long now) {
         if (waiting.isEmpty()) {
             return;
         }
         for (var mine : List.copyOf(waiting.values())) {
             if (!mine.isLeaderGone && isGone(mine)) {
-                // Its answer may still be on the way, or lost.
+                // Its response may be in flight, or lost.
                 mine.isLeaderGone = true;
                 mine.giveUpAt = Math.min(mine.giveUpAt, now + timing.electionMaxNanos());
                 mine.repeatAt = now;
             }
             if (mine.answer.isDone()) {
-                waiting.remove(mine.request.change()); // The caller has given up.
+                waiting.remove(mine.request.change()); // The caller has timed out or cancelled.
             } else if (mine.giveUpAt <= now) {
                 waiting.remove(mine.request.change());
                 changes.reply(givingUp(mine));
@@ -148,18 +147,18 @@ final class ForwardedChanges {
         }
         var unknown =
                 new RaftException.OutcomeUnknown(
-                        "no answer came from the leader (member %s), which may have made the"
+                        "no response from the leader (member %s), which may have made the"
                                         .formatted(mine.leader)
-                                + " change; look at the membership, then ask again");
+                                + " change; check the membership before retrying");
         return () -> mine.answer.completeExceptionally(unknown);
     }
 
-    /// Does somebody else lead, or is this member out of the group?
+    /// Whether the term has changed or this member was removed.
     private boolean isGone(Waiting mine) {
         return raft.term() > mine.request.term() || EventLoop.isRemoved(raft);
     }
 
-    /// The time of the next [#look].
+    /// The time of the next [#poll].
     long deadline() {
         var next = Long.MAX_VALUE;
         for (var mine : waiting.values()) {
@@ -173,10 +172,10 @@ final class ForwardedChanges {
         waiting.clear();
     }
 
-    // ---- Of other members ----
+    // ---- Requests from other members ----
 
-    /// A member has forwarded a change, perhaps again. A leader of another term does not know
-    /// whether the change was made, so it says nothing, and the sender gives up.
+    /// Handles a forwarded change, which may be a retry. A leader of another term cannot know
+    /// whether the change was made, so it does not respond, and the sender times out.
     ///
     /// @param core processes events
     void onRequest(MemberId sender, ChangeRequest message, Consumer<Event> core) {
@@ -198,7 +197,7 @@ final class ForwardedChanges {
         }
     }
 
-    /// Nothing needs to be remembered of those who wait, because they ask again.
+    /// Stateless, because the sender polls.
     private ChangeOutcome caughtUp(MemberId member, long lagEntriesMax) {
         if (!(raft.role() instanceof Role.Leader)) {
             return new ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());

@@ -22,33 +22,33 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// The queues of the event loop, for any thread. Requests and messages of others have limits. A
-/// member's own events have none, because losing one would block it. An operator's requests have
-/// none either, because each waits at most once.
+/// The event loop's queues; any thread may add to them. Requests and peer messages are bounded. The
+/// member's own events are not, because losing one would stall it; nor are operator requests,
+/// because each is queued at most once.
 ///
-/// Requests come last. So however many there are, the member still hears the others.
+/// Requests are drained last, so they cannot starve peer messages.
 public final class Inbox<R> {
     /// An item for the event loop.
     public sealed interface Item<R> {
         record Propose<R>(PendingRequest.Command<R> pending) implements Item<R> {}
 
-        /// Commands that follow each other in the log.
+        /// Commands that must be consecutive in the log.
         ///
         /// @param term only the leader of this term may accept them; 0 for any term
         record ProposeAll<R>(List<PendingRequest.Command<R>> callers, long bytes, long term)
                 implements Item<R> {}
 
-        /// A proposal with its time, while [EntryStage#PROPOSED] is measured.
+        /// A timestamped proposal, used while [EntryStage#PROPOSED] is measured.
         ///
-        /// @param offeredAt when it came, on the member's clock
+        /// @param offeredAt when it arrived, on the member's clock
         record TimedProposal<R>(Item<R> proposal, long offeredAt) implements Item<R> {}
 
-        /// A read that must see everything that was committed before.
+        /// A linearizable read.
         ///
-        /// @param lease may the leader's lease confirm it?
+        /// @param lease whether the leader's lease may confirm it
         record Read<R>(PendingRequest.Read<?> query, boolean lease) implements Item<R> {}
 
-        /// A request that expires, and that other lanes answer.
+        /// A request that another lane completes, and whose timeout the loop enforces.
         record ExpireLater<R>(PendingRequest request) implements Item<R> {}
 
         record Receive<R>(MemberId from, PeerMessage message, long bytes) implements Item<R> {}
@@ -59,12 +59,12 @@ public final class Inbox<R> {
 
         record AwaitState<R>(StateWaits.Wait what) implements Item<R> {}
 
-        /// Create a group.
+        /// Bootstrap a group.
         record CreateGroup<R>(Membership first, CompletableFuture<Void> begun) implements Item<R> {}
 
-        /// Change the members or the leader.
+        /// Change the membership or transfer leadership.
         ///
-        /// @param isForwarded may the leader do it if this member does not lead?
+        /// @param isForwarded whether to forward it if this member is not the leader
         record ChangeGroup<R>(
                 PeerMessage.GroupChange what,
                 boolean isForwarded,
@@ -73,11 +73,11 @@ public final class Inbox<R> {
 
         /// An operator's decision about a member that may have lost data.
         ///
-        /// @param event creates the event with the number that it gets
+        /// @param event creates the event from its request id
         record TrustDecision<R>(LongFunction<Event> event, CompletableFuture<Void> answer)
                 implements Item<R> {}
 
-        /// An event for the core that an operator wants, without an answer.
+        /// A fire-and-forget operator event for the core.
         record OperatorEvent<R>(OperatorRequest request) implements Item<R> {}
 
         /// An event for the core from this member's own lanes.
@@ -95,16 +95,17 @@ public final class Inbox<R> {
     private final Runnable wake;
     private boolean isCutShort;
 
-    /// Set when the member ends.
+    /// Set when the member stops.
     private volatile RaftException.@Nullable Stopped end;
 
-    /// @param isQuiet do proposals wait for more, so that a single one need not wake the loop?
-    /// @param wake lets the event loop look
+    /// @param isQuiet whether a batch is being collected, so that a single proposal need not wake
+    ///   the loop
+    /// @param wake wakes the event loop
     Inbox(NodeLimits limits, NodeMetrics metrics, BooleanSupplier isQuiet, Runnable wake) {
         this.metrics = metrics;
         this.isQuiet = isQuiet;
         this.wake = wake;
-        var waitingRequests = "requests wait for their turn";
+        var waitingRequests = "queued requests";
         requests =
                 new QueueBudget(
                         new QueueBudget.Limit(
@@ -113,7 +114,7 @@ public final class Inbox<R> {
                                 "bytes of " + waitingRequests,
                                 "inboxRequestBytesMax",
                                 limits.inboxRequestBytesMax()));
-        var waitingMessages = "messages wait for their turn";
+        var waitingMessages = "queued messages";
         messages =
                 new QueueBudget(
                         new QueueBudget.Limit(
@@ -126,7 +127,7 @@ public final class Inbox<R> {
 
     // ---- From any thread ----
 
-    /// Adds a proposal, a read or another request, or returns the limit that is in the way.
+    /// Adds a proposal, a read or another request, or returns the limit that it exceeds.
     public QueueBudget.@Nullable Limit offer(Item<R> request) {
         var limit = requests.add(pieces(request), bytes(request));
         if (limit == null) {
@@ -146,7 +147,7 @@ public final class Inbox<R> {
                 : request;
     }
 
-    /// Adds a message of another member. Returns false if too many are waiting.
+    /// Adds a peer message. Returns false if the queue is full.
     boolean offerMessage(MemberId from, PeerMessage message) {
         var bytes = message.bytes();
         if (messages.add(1, bytes) != null) {
@@ -157,20 +158,20 @@ public final class Inbox<R> {
         return true;
     }
 
-    /// Adds what has no limit of its own.
+    /// Adds an item without checking limits.
     public void put(Item<R> item) {
         items.add(item);
         wake.run();
         refuseIfClosed();
     }
 
-    /// Lets the event loop look at what has changed around it.
+    /// Wakes the event loop without adding an item.
     void wake() {
         wake.run();
     }
 
-    /// Whoever adds something looks afterwards whether the member has ended meanwhile, for then
-    /// nobody else takes it out.
+    /// Every producer calls this after adding an item: if the member has stopped meanwhile, nothing
+    /// else would remove it.
     private void refuseIfClosed() {
         var reason = end;
         if (reason != null) {
@@ -178,7 +179,7 @@ public final class Inbox<R> {
         }
     }
 
-    /// Refuses all that waits, and whatever comes from now on.
+    /// Fails all queued and future requests.
     void close(RaftException.Stopped reason) {
         end = reason;
         refuseIfClosed();
@@ -194,12 +195,12 @@ public final class Inbox<R> {
         return items.isEmpty() && requestItems.isEmpty();
     }
 
-    /// Did the last drain leave items because of its limit?
+    /// Whether the last drain stopped at its limit.
     boolean isCutShort() {
         return isCutShort;
     }
 
-    /// Passes at most `limit` requests to `taker`, after at most as many of each other kind.
+    /// Passes at most `limit` other items to `taker`, then at most `limit` requests.
     void drain(int limit, Consumer<Item<R>> taker) {
         var leavesOthers = drain(items, limit, taker);
         var leavesRequests = drain(requestItems, limit, taker);

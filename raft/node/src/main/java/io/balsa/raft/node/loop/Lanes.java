@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Those who work for the event loop, each on a lane of its own, and their end.
+/// The lanes that work for the event loop, and their shutdown.
 ///
-/// @param link the way to the others
-/// @param snapshots null for a member that has no place for them
+/// @param link the link to other members
+/// @param snapshots null for a member without a snapshot store
 record Lanes<R>(
         Transport.Link link,
         Applier<R> applier,
@@ -28,10 +28,10 @@ record Lanes<R>(
         DiskWriter writer,
         LogReader reader,
         @Nullable SnapshotLanes snapshots) {
-    /// How long a member that ends waits for its last write.
+    /// How long a stopping member waits for its last write.
     private static final long LAST_WRITE_NANOS_MAX = 5_000_000_000L;
 
-    /// How long a member that ends still applies committed entries and answers callers.
+    /// How long a stopping member keeps applying committed entries and completing futures.
     static final long LAST_ANSWERS_NANOS = 500_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -40,7 +40,7 @@ record Lanes<R>(
     CompletableFuture<EntryId> takeSnapshot() {
         return snapshots == null
                 ? CompletableFuture.failedFuture(
-                        new IllegalStateException("this member has no place for snapshots"))
+                        new IllegalStateException("this member has no snapshot store"))
                 : snapshots.take();
     }
 
@@ -56,12 +56,12 @@ record Lanes<R>(
         }
     }
 
-    /// How far the snapshot for this member has come; null when none is under way.
+    /// The progress of the snapshot transfer to this member; null if there is none.
     @Nullable SnapshotTransfer transfer(MemberId to) {
         return snapshots == null ? null : snapshots.traffic().progress(to);
     }
 
-    /// A message about snapshots has arrived. Called on threads of the transport.
+    /// Handles a snapshot message. Called on transport threads.
     void hearOfSnapshot(MemberId from, PeerMessage message) {
         if (snapshots != null) {
             snapshots.traffic().hear(from, message);
@@ -71,7 +71,7 @@ record Lanes<R>(
         }
     }
 
-    /// Another member has sent its digest. Called on threads of the transport.
+    /// Handles another member's digest. Called on transport threads.
     void hearOfDigest(MemberId from, PeerMessage.AppliedDigest digest) {
         divergence.hear(from, digest);
         applier.wake();
@@ -84,8 +84,8 @@ record Lanes<R>(
         }
     }
 
-    /// Ends all lanes. Returns false if the disk does not answer: then its lanes cannot end, and
-    /// the log stays open.
+    /// Stops all lanes. Returns false if the disk is hung: its lanes then cannot stop, and the log
+    /// stays open.
     boolean close(NodeRuntime runtime) {
         divergence.close();
         var end = runtime.now() + LAST_ANSWERS_NANOS;
@@ -95,8 +95,7 @@ record Lanes<R>(
         }
         if (!writer.closeWithin(LAST_WRITE_NANOS_MAX)) {
             LOG.error(
-                    "the disk does not answer: {} was given up, and nobody was told that it "
-                            + "succeeded",
+                    "the disk is not responding: abandoned {}, which was never" + " acknowledged",
                     writer.current());
             applier.closeWithin(LAST_WRITE_NANOS_MAX);
             return false;

@@ -17,8 +17,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/// The read lane. It reads old entries from disk for followers that are behind, so that the event
-/// loop never waits for the disk.
+/// The read lane. It reads uncached entries from disk for followers that are behind, so that the
+/// event loop never blocks on the disk.
 final class LogReader {
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final Lane lane;
@@ -27,9 +27,9 @@ final class LogReader {
     private final Consumer<Throwable> onFailure;
     private boolean hasFailed;
 
-    /// An [Message.AppendEntries] to send when its entries were read.
+    /// An [Message.AppendEntries] to send once its entries have been read.
     ///
-    /// @param end its last entries, as far as they are in memory; they may not be on disk yet
+    /// @param end its last entries, as far as they are cached; they may not be on disk yet
     record Request(Send send, List<Entry> end) {}
 
     LogReader(
@@ -74,7 +74,7 @@ final class LogReader {
             var next = slice.firstIndex() + entries.size();
             var more = store.read(next, last, Long.MAX_VALUE);
             if (more.isEmpty()) {
-                return; // Dropped meanwhile.
+                return; // Purged or truncated meanwhile.
             }
             entries.addAll(more);
         }
@@ -84,7 +84,7 @@ final class LogReader {
         }
     }
 
-    /// If this member has stopped leading, its log may have been shortened. Then there is nothing
+    /// If this member has lost leadership, its log may have been truncated; there is then nothing
     /// to send.
     private static boolean isAllOf(LogSlice slice, List<Entry> entries) {
         return entries.stream()

@@ -5,8 +5,8 @@ import io.balsa.raft.core.Event;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// A request of an operator to the core, without an answer. It is never dropped, and waits in the
-/// inbox at most once: a repeated request before it was processed has no further effect.
+/// A fire-and-forget operator request to the core. It is never dropped, and is queued at most once:
+/// further calls before it is processed are coalesced.
 public final class OperatorRequest {
     private final Inbox<?> inbox;
     private final Supplier<Event> event;
@@ -18,14 +18,14 @@ public final class OperatorRequest {
         this.event = event;
     }
 
-    /// Requests it. Can be called on any thread.
+    /// Queues the request. Can be called on any thread.
     public void give() {
         if (isWaiting.compareAndSet(false, true)) {
             inbox.put(new Inbox.Item.OperatorEvent<>(this));
         }
     }
 
-    /// Called on the event loop. A later request needs another turn.
+    /// Called on the event loop. A later call queues the request again.
     Event take() {
         isWaiting.set(false);
         return event.get();

@@ -18,7 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Changes of the membership and of the leader that this member's core has not completed yet. Runs
+/// Membership changes and leadership transfers that this member's core has not completed yet. Runs
 /// on the event loop only.
 final class PendingChanges {
     private final Raft raft;
@@ -44,7 +44,7 @@ final class PendingChanges {
         }
     }
 
-    /// A caller on this member wants a change.
+    /// Registers a local caller's change.
     Event change(GroupChange what, CompletableFuture<MembershipEntry> answer) {
         var number = last + 1;
         own.put(number, answer);
@@ -56,7 +56,7 @@ final class PendingChanges {
                 });
     }
 
-    /// Somebody wants a change, and `onEnd` is called with its outcome.
+    /// Registers a change; `onEnd` is called with its outcome.
     Event change(GroupChange what, Consumer<ChangeOutcome> onEnd) {
         changes.put(++last, onEnd);
         return switch (what) {
@@ -66,11 +66,11 @@ final class PendingChanges {
             case GroupChange.AllowRevert(var member, var isAllowed) ->
                     new Event.RevertAllowed(last, member, isAllowed);
             case GroupChange.CatchUp _ ->
-                    throw new IllegalArgumentException("to wait is no change for the core");
+                    throw new IllegalArgumentException("the core does not handle catch-up waits");
         };
     }
 
-    /// What answers a caller, on any thread.
+    /// Returns a task that completes `future`; it can run on any thread.
     Runnable answering(CompletableFuture<MembershipEntry> answer, ChangeOutcome outcome) {
         return switch (outcome) {
             case ChangeOutcome.Done(var membership) -> () -> answer.complete(membership);
@@ -128,12 +128,12 @@ final class PendingChanges {
         }
     }
 
-    /// Runs what answers a caller, on another thread.
+    /// Runs a completion on another thread.
     void reply(Runnable answer) {
         replies.give(answer);
     }
 
-    /// Answers the callers, after the new state was published.
+    /// Completes the futures. Called after the new state is published.
     void answer() {
         while (!answers.isEmpty()) {
             replies.give(answers.remove());

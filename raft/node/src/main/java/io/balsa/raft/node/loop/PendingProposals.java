@@ -32,15 +32,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Commands that are proposed, until their place in the log is known: those of this member's
-/// callers, those that it passed on to the leader, and those that others passed on to it. Only for
-/// the event loop, unless a method says otherwise.
+/// Proposed commands, until their log position is known: those of local callers, those forwarded to
+/// the leader, and those that other members forwarded here. Runs on the event loop only, unless
+/// stated otherwise.
 ///
-/// The core gets them in as few events as possible, and only those that this member can answer.
+/// The core gets them in as few events as possible, and only those that this member can complete.
 final class PendingProposals<R> {
     private static final long NOBODY_WAITS = Long.MAX_VALUE;
 
-    /// The number of recent proposals of each member in which repeated ones are recognized.
+    /// The size of the deduplication window for each member's proposals.
     private static final int REMEMBERED_MAX = 16_384;
 
     private final RaftSetup<R> setup;
@@ -51,7 +51,7 @@ final class PendingProposals<R> {
     private final ProposalBatcher batcher;
     private final PendingBytes unapplied = new PendingBytes();
 
-    /// Commands of callers that the core has not got yet.
+    /// Local commands not yet submitted to the core.
     private final List<Command<R>> gathered = new ArrayList<>();
 
     private long gatheredBytes;
@@ -67,15 +67,15 @@ final class PendingProposals<R> {
     private long entriesPassedOn;
     private long bytesPassedOn;
 
-    /// Commands of callers on this member.
+    /// Commands of local callers.
     ///
     /// @param term only the leader of this term may accept them; 0 for any term
     record Own<R>(List<Command<R>> callers, long bytes, long term) {}
 
-    /// Commands that `asker` forwarded, with its own number.
+    /// Commands that `sender` forwarded, with its proposal id.
     private record Foreign(MemberId asker, long proposal, List<ByteBuffer> commands) {}
 
-    /// Commands that were forwarded to `leader`, which has not answered yet.
+    /// Commands that were forwarded to `leader`, which has not responded yet.
     private record PassedOn<R>(MemberId leader, long term, long expiry, Own<R> own) {}
 
     /// @param link the link to other members
@@ -94,26 +94,26 @@ final class PendingProposals<R> {
         lastProposal = setup.environment().random().nextLong() >>> 8;
     }
 
-    /// The number of the last proposal. The first one is random, so that it is not one of an
-    /// earlier run.
+    /// The id of the last proposal. Ids start at random, so that they differ from those before a
+    /// restart.
     long lastNumber() {
         return lastProposal;
     }
 
-    // ---- Waiting for more ----
+    // ---- Batching ----
 
-    /// Whether a small batch waits for more proposals. Then new ones need not wake the loop,
-    /// because it checks for them soon. Can be called from any thread.
+    /// Whether a small batch is waiting for more proposals. New ones then need not wake the loop,
+    /// because it polls shortly. Can be called on any thread.
     boolean isQuiet() {
         return batcher.isQuiet();
     }
 
-    /// Whether proposals wait that will soon become entries.
+    /// Whether proposals are about to become entries.
     boolean isGathering() {
         return batcher.isOn();
     }
 
-    /// Prepares a step, before the loop reads the proposals of callers.
+    /// Prepares an iteration, before the loop drains new proposals.
     void look() {
         batcher.look();
     }
@@ -130,15 +130,15 @@ final class PendingProposals<R> {
         offeredSince = Math.min(offeredSince, time);
     }
 
-    /// When the first of the proposals came that went to the core since the last call;
-    /// [Long#MAX_VALUE] if that is not measured.
+    /// The arrival time of the oldest proposal submitted to the core since the last call;
+    /// [Long#MAX_VALUE] if it is not measured.
     long takeOffered() {
         var since = submittedSince;
         submittedSince = NOBODY_WAITS;
         return since;
     }
 
-    /// A caller on this member proposes a command.
+    /// Adds a local caller's command to the batch.
     void propose(Command<R> caller) {
         gathered.add(caller);
         gatheredBytes += caller.bytes();
@@ -156,9 +156,9 @@ final class PendingProposals<R> {
         }
     }
 
-    /// Another member has passed commands on. The leader knows all members, because only it changes
-    /// the membership. A sender that is not a member may have been one, and learns that its
-    /// commands were not accepted.
+    /// Handles commands that another member forwarded. The leader knows all members, because only
+    /// it changes the membership. A non-member may be a former member, so it is told that its
+    /// commands were rejected.
     ///
     /// @param core processes events
     void onPassedOn(MemberId asker, PeerMessage.Proposal message, Consumer<Event> core) {
@@ -174,8 +174,8 @@ final class PendingProposals<R> {
         }
     }
 
-    /// A message that arrives twice must be appended once. Only the latest proposals of each member
-    /// are kept, because an older copy is of an earlier term and refused for that reason.
+    /// A duplicated message must be appended only once. Only each member's latest proposals are
+    /// remembered, because an older duplicate has an earlier term and is rejected for that reason.
     private boolean isNew(MemberId asker, long proposal) {
         if (!seen.containsKey(asker)) {
             seen.keySet().retainAll(raft.membership().members());
@@ -190,8 +190,8 @@ final class PendingProposals<R> {
         return true;
     }
 
-    /// The loop has read all waiting proposals. They go to the core now, unless it is worth waiting
-    /// for more. Returns since when the first of them has waited for that.
+    /// Called after the inbox is drained. Submits the batch to the core, unless it is worth waiting
+    /// for more. Returns since when its first proposal has been waiting.
     ///
     /// @param core processes events
     long flush(long now, Consumer<Event> core) {
@@ -217,7 +217,7 @@ final class PendingProposals<R> {
     }
 
     /// Combines commands into as few proposals as possible. Each must fit into one message, because
-    /// it may have to be passed on.
+    /// it may have to be forwarded.
     static <R> List<Own<R>> split(List<Command<R>> callers, Limits limits) {
         var all = List.copyOf(callers);
         var proposals = new ArrayList<Own<R>>();
@@ -244,8 +244,7 @@ final class PendingProposals<R> {
                 core);
     }
 
-    /// A member whose state machine is far behind accepts nothing new, and neither does a removed
-    /// one.
+    /// Rejects new commands if the state machine is far behind or this member was removed.
     private void submit(Event.Proposed proposed, Consumer<Event> core) {
         var limit = setup.nodeLimits().unappliedBytesMax();
         if (EventLoop.isRemoved(raft)) {
@@ -257,8 +256,8 @@ final class PendingProposals<R> {
         }
     }
 
-    /// Nobody will answer this member any more. Members that passed commands on to it take it for
-    /// the leader, which it is not.
+    /// A removed member gets no more responses. Members that forwarded commands to it wrongly take
+    /// it for the leader.
     private void onRemoved(long proposal) {
         var mine = own.remove(proposal);
         if (mine != null) {
@@ -268,14 +267,14 @@ final class PendingProposals<R> {
         }
     }
 
-    // ---- What becomes of them ----
+    // ---- Outcomes ----
 
     /// Entries up to `index`, with `bytes` in total, were passed to the apply lane.
     void onCommit(long index, long bytes) {
         unapplied.add(index, bytes);
     }
 
-    /// The commands are in the log of this member, which leads. Returns their entries.
+    /// This member, as leader, has appended the commands. Returns their entries.
     List<Entry> onAccept(long proposal, EntryId first) {
         var mine = own.remove(proposal);
         if (mine != null) {
@@ -311,11 +310,11 @@ final class PendingProposals<R> {
         }
     }
 
-    /// Forwards the commands to `leader`, and waits for its answer until `expiry`.
+    /// Forwards the commands to `leader`, and waits for its response until `expiry`.
     void onForward(long proposal, MemberId leader, long term, long expiry) {
         var mine = own.remove(proposal);
         if (mine == null) {
-            throw new IllegalStateException("an unknown proposal was passed on");
+            throw new IllegalStateException("an unknown proposal was forwarded");
         }
         var limit = tooManyPassedOn(mine);
         if (limit != null) {
@@ -329,7 +328,7 @@ final class PendingProposals<R> {
         link.send(leader, new PeerMessage.Proposal(proposal, term, commands));
     }
 
-    /// The leader has added commands of this member's callers to its log.
+    /// The leader has appended commands of local callers.
     void onAccepted(PeerMessage.ProposalAccepted message) {
         var mine = passedOn.remove(message.proposal());
         if (mine != null) {
@@ -352,7 +351,7 @@ final class PendingProposals<R> {
                         : RefusalExceptions.asException(message.reason()));
     }
 
-    /// Refuses commands that the leader would refuse anyway.
+    /// Rejects commands that the leader would reject anyway.
     private @Nullable Rejection tooManyPassedOn(Own<R> mine) {
         if (entriesPassedOn + mine.callers().size() > setup.limits().uncommittedEntriesMax()) {
             return new Rejection.TooManyUncommitted(setup.limits().uncommittedEntriesMax());
@@ -364,14 +363,14 @@ final class PendingProposals<R> {
         return null;
     }
 
-    /// The leader has answered these commands, or never will.
+    /// The leader has responded to these commands, or never will.
     private void settle(Own<R> mine) {
         entriesPassedOn -= mine.callers().size();
         bytesPassedOn -= mine.bytes();
     }
 
-    /// Gives up commands that leaders of earlier terms have not answered, and those that have
-    /// waited too long.
+    /// Fails forwarded commands that have timed out, or that were sent to the leader of an earlier
+    /// term.
     void giveUp(long now) {
         if (!passedOn.isEmpty()) {
             var term = raft.term();
@@ -392,7 +391,7 @@ final class PendingProposals<R> {
                         fail(
                                 waiting.own().callers(),
                                 new RaftException.OutcomeUnknown(
-                                        "no answer came from the leader (member "
+                                        "no response from the leader (member "
                                                 + waiting.leader()
                                                 + "), which may have accepted the command"));
                         return true;

@@ -12,12 +12,12 @@ final class ProposalBatcher {
     /// How long proposals may wait for this member's disk.
     private static final long DISK_NANOS_MAX = 1_000_000;
 
-    /// How long they may then wait for the rest of the round. If members are far apart, a round
-    /// takes longer than a batch is worth.
+    /// How long they may then wait for the rest of the replication round. With distant members, a
+    /// round takes longer than batching is worth.
     private static final long ROUND_NANOS_MAX = 250_000;
 
-    /// A larger batch waits only for the disk. The cost of a message is small compared with it, and
-    /// two such batches at once keep more members busy.
+    /// A larger batch waits only for the disk: its per-message overhead is negligible, and
+    /// pipelining such batches keeps more members busy.
     private static final long SMALL_BYTES_MAX = 128 << 10;
 
     private final Raft raft;
@@ -28,7 +28,7 @@ final class ProposalBatcher {
     private boolean isOn;
     private long until = Long.MAX_VALUE;
 
-    /// When the first waiting proposal came, and since when they do not wait for the disk any more.
+    /// When the first waiting proposal arrived, and since when the disk has been idle.
     private long since;
 
     private long idleSince;
@@ -42,13 +42,13 @@ final class ProposalBatcher {
         this.applier = applier;
     }
 
-    /// Are a few proposals waiting until more is written or applied? Then new ones need not wake
-    /// the event loop, which will check by itself. Can be called on any thread.
+    /// Whether a small batch is waiting until more is written or applied. New proposals then need
+    /// not wake the event loop, which polls on its own. Can be called on any thread.
     boolean isQuiet() {
         return isQuiet;
     }
 
-    /// Are proposals waiting?
+    /// Whether proposals are being held back.
     boolean isOn() {
         return isOn;
     }
@@ -58,8 +58,8 @@ final class ProposalBatcher {
         return until;
     }
 
-    /// Checks which batches are in progress. Called before a turn takes new proposals, so that they
-    /// include those of callers who were just answered.
+    /// Checks which batches are in flight. Called before the loop drains new proposals, so that
+    /// they include those of callers whose previous command just completed.
     void look() {
         isDiskBusy = !writer.isIdle();
         isRoundUnderWay = isAnyUnanswered();
@@ -69,12 +69,12 @@ final class ProposalBatcher {
         return applier.answeredIndex() < raft.lastEntry().index();
     }
 
-    /// Should this many proposals, with `bytes` in total, wait at time `now`? As long as this
-    /// returns true, call it in every turn.
+    /// Whether this many proposals, with `bytes` in total, should wait at time `now`. Call it in
+    /// every iteration for as long as it returns true.
     ///
-    /// While a batch is in progress, the next one grows. Sending it in parts would only make more
-    /// messages, and each of them wakes every member. The wait is short, so that one slow member
-    /// does not delay the group.
+    /// While a batch is in flight, the next one grows. Sending it in parts would only create more
+    /// messages, each of which wakes every member. The wait is short, so that one slow member does
+    /// not delay the group.
     boolean holdsBack(long now, int proposals, long bytes) {
         var isSmall = bytes + proposals * NodeLimits.ENTRY_BYTES < SMALL_BYTES_MAX;
         if (proposals > 0
@@ -98,8 +98,8 @@ final class ProposalBatcher {
         return false;
     }
 
-    /// Followers' disks are probably busy while this one is. And callers that are just being
-    /// answered will propose again.
+    /// Followers' disks are probably busy while this one is, and callers whose commands are just
+    /// completing will propose again.
     private long waitUntil(long now, boolean isSmall) {
         if (isDiskBusy) {
             return since + DISK_NANOS_MAX;
@@ -109,7 +109,7 @@ final class ProposalBatcher {
     }
 
     /// From now on the apply lane wakes the event loop. If it has just finished, the event loop
-    /// checks again at once.
+    /// polls again immediately.
     private void hush(long now, boolean isSmall) {
         isQuiet = isSmall;
         if (isSmall && isRoundUnderWay && !isAnyUnanswered()) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Counts the items and bytes in a queue, with a limit for each. Thread-safe, with one atomic
-/// operation for each call.
+/// operation per call.
 public final class QueueBudget {
     private static final int BYTES_BITS = 40;
     private static final long BYTES_MASK = (1L << BYTES_BITS) - 1;
@@ -17,9 +17,9 @@ public final class QueueBudget {
     private final Limit count;
     private final Limit bytes;
 
-    /// A limit with its name.
+    /// A named limit.
     ///
-    /// @param of what is limited, as in "requests wait for their turn"
+    /// @param of what is limited, as in "queued requests"
     public record Limit(String of, String name, long value) {
         public RaftException.Overloaded exceeded() {
             return RefusalExceptions.overloaded(of, name, value);
@@ -34,8 +34,8 @@ public final class QueueBudget {
         this.bytes = bytes;
     }
 
-    /// Adds `pieces` items with `size` bytes in total. Returns the limit if one is reached,
-    /// otherwise null. An item larger than the limit is accepted if nothing else waits.
+    /// Adds `items` items with `size` bytes in total. Returns the exceeded limit, or null on
+    /// success. An item larger than the byte limit is accepted if nothing else is queued.
     @Nullable
     public Limit add(int pieces, long size) {
         var more = packed(pieces, size);

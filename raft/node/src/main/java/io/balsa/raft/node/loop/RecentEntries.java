@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The end of the log in memory: entries that are not on disk yet, and those that others may still
-/// need, up to a limit. Unneeded entries are removed at once, because the garbage collector copies
-/// everything that lives for a while. Runs on the event loop only.
+/// The tail of the log in memory: entries that are not on disk yet and, up to a limit, those that
+/// others may still need. Entries are evicted as early as possible, because the garbage collector
+/// copies everything that survives. Runs on the event loop only.
 final class RecentEntries {
     private final long bytesMax;
     private Entry[] ring = new Entry[1024];
@@ -57,7 +57,7 @@ final class RecentEntries {
     }
 
     void append(Entry entry) {
-        check(entry.id().index() == nextIndex, "recent entries have no hole");
+        check(entry.id().index() == nextIndex, "cached entries are contiguous");
         if (nextIndex - firstIndex == ring.length) {
             grow();
         }
@@ -66,8 +66,8 @@ final class RecentEntries {
         nextIndex++;
     }
 
-    /// Removes the entries up to `settledThrough`, and further old ones while there are too many
-    /// bytes, but none after `neededAfter`.
+    /// Evicts the entries up to `settledThrough`, and further old ones while the cache is too
+    /// large, but none after `neededAfter`.
     void trim(long settledThrough, long neededAfter) {
         var last = Math.min(neededAfter, nextIndex - 1);
         while (firstIndex <= last && (firstIndex <= settledThrough || bytes > bytesMax)) {
@@ -85,7 +85,7 @@ final class RecentEntries {
         if (first < firstIndex) {
             return null;
         }
-        check(last < nextIndex, "only entries of the log are asked for");
+        check(last < nextIndex, "only entries in the log are requested");
         if (!latest.isEmpty()
                 && latest.getFirst().id().index() == first
                 && latest.getLast().id().index() == last) {

@@ -33,8 +33,7 @@ public final class RequestAdmission<R> {
         inbox = runningMember.inbox();
         limits = runningMember.setup().nodeLimits();
         counterRecorder = runningMember.metrics().counterRecorder();
-        var limit =
-                new QueueBudget.Limit("reads wait for their answer", "readsMax", limits.readsMax());
+        var limit = new QueueBudget.Limit("pending reads", "readsMax", limits.readsMax());
         reads = new QueueBudget(limit, limit);
     }
 
@@ -159,7 +158,7 @@ public final class RequestAdmission<R> {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
                 runningMember.ask(query);
-                if (options.timeoutNanos() > 0) { // The usual time is up to ApplyMonitor.
+                if (options.timeoutNanos() > 0) { // ApplyMonitor enforces the default timeout.
                     inbox.put(new Inbox.Item.ExpireLater<>(query));
                 }
             }

@@ -8,12 +8,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// The requests that expire, the earliest first. Answered ones are removed from time to time, at a
-/// constant cost for each. Runs on the event loop only.
+/// The request deadlines, earliest first. Completed requests are swept periodically, at amortized
+/// constant cost. Runs on the event loop only.
 final class RequestTimeouts {
     private static final int SWEEP_MIN = 1_024;
 
-    /// An answered command keeps its bytes in memory until it is removed.
+    /// A completed command keeps its bytes in memory until it is swept.
     private static final long SWEEP_BYTES = 4 << 20;
 
     private final PriorityQueue<PendingRequest> requests =
@@ -51,7 +51,7 @@ final class RequestTimeouts {
         }
     }
 
-    /// Fails all unanswered requests.
+    /// Fails all pending requests.
     void refuseAll(RaftException reason) {
         requests.removeIf(PendingRequest::isAnswered);
         replies.refuse(List.copyOf(requests), reason);

@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// The data on a member's disk when it starts, after interrupted work was finished.
+/// A member's persistent state at startup, after crash recovery.
 ///
-/// To install a snapshot, a member first makes it the newest one and then resets the log. If a
-/// crash came between the two, the log does not contain the snapshot's last entry. Then the second
-/// step is done now.
+/// To install a snapshot, a member first makes it the newest one and then resets the log. After a
+/// crash between the two steps, the log does not contain the snapshot's last entry, and recovery
+/// performs the second step.
 ///
 /// The log may even have entries of a later term than the snapshot's last entry: a leader of that
 /// term wrote them only here, and the snapshot's entry was committed later, by a leader of an even
-/// later term (§5.4.2, Figure 8). Data that no crash can explain is refused before anything is
-/// changed.
+/// later term (§5.4.2, Figure 8). State that no crash can explain is rejected before anything is
+/// modified.
 ///
 /// @param sizes the payload sizes in the log
 public record RestoredState(PersistedState state, EntrySizeTable sizes) {
-    /// Reads the data in the world of `setup`, and asks the state machine what it has applied.
+    /// Reads the stores of `setup` and the state machine's last applied entry.
     ///
-    /// @throws UncheckedIOException when these do not fit together, or a disk fails
+    /// @throws UncheckedIOException if they are inconsistent, or a disk fails
     public static RestoredState of(RaftSetup<?> setup) {
         var environment = setup.environment();
         try {
@@ -41,9 +41,8 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         }
     }
 
-    /// @param applied the last entry that a state machine with its own files has applied
-    /// @throws CorruptLogException when something is missing or contradicts the rest; nothing is
-    ///   changed then
+    /// @param applied the last entry that a durable state machine has applied
+    /// @throws CorruptLogException if data is missing or inconsistent; nothing is modified then
     static RestoredState of(LogStore store, @Nullable SnapshotStore snapshots, EntryId applied)
             throws IOException {
         var recovery = store.recovery();
@@ -69,23 +68,22 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
                 : new Ballot(term, null, ballot.unproven(), ballot.lost());
     }
 
-    /// What there is on disk, and what must fit together of it, wherever the member was stopped.
-    /// Each part is sound by itself; what does not fit was lost, or was put back from an older copy
-    /// or from another member.
+    /// The state found on disk, and the consistency rules that hold after any crash. Each part is
+    /// intact on its own; an inconsistency means that a part was lost, or restored from an older
+    /// copy or from another member.
     ///
-    /// Three entries are known to be committed: the one that the log begins behind, the last one of
-    /// the newest snapshot, and the last one that a machine with a disk of its own has applied.
-    /// They belong to one history, so terms do not fall from one to the next (Log Matching, §5.3).
+    /// Three entries are known to be committed: the one before the start of the log, the last one
+    /// of the newest snapshot, and the last one that a durable state machine has applied. They
+    /// belong to one history, so their terms do not decrease (Log Matching, §5.3).
     ///
-    /// @param snapshot the last entry of the newest one, [EntryId#NONE] when there is none
-    /// @param applied the last one that the machine has, [EntryId#NONE] when that is in memory
+    /// @param snapshot the last entry of the newest snapshot; [EntryId#NONE] if there is none
+    /// @param applied the state machine's last applied entry; [EntryId#NONE] if it is in memory
     private record Found(Ballot ballot, LogSlice log, EntryId snapshot, EntryId applied) {
         private static final String REMEDY =
-                ": put back the files that belong together, or let the member begin anew under a"
-                        + " new id";
-        private static final String MACHINE_REMEDY = REMEDY + " and with an empty state machine";
+                ": restore a consistent set of files, or re-add the member with a" + " new id";
+        private static final String MACHINE_REMEDY = REMEDY + " and an empty state machine";
 
-        /// @throws CorruptLogException when no crash can explain this
+        /// @throws CorruptLogException if no crash can explain this state
         void check() throws CorruptLogException {
             checkBallot();
             checkBase();
@@ -101,16 +99,16 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkBallot() throws CorruptLogException {
             if (ballot.term() > Ballot.TERM_MAX) {
                 throw new CorruptLogException(
-                        ("the ballot is of term %d, and no election can have led there: somebody"
-                                        + " who is no member made this one enter it. Give all"
-                                        + " members TLS or a shared secret, and replace this one"
-                                        + " by a member with a new id")
+                        ("the ballot has term %d, which elections cannot have reached: a"
+                                        + " non-member forced this term on the member. Configure TLS or a"
+                                        + " shared secret on all members, and replace this member with one"
+                                        + " that has a new id")
                                 .formatted(ballot.term()));
             }
             var last = log.lastEntry();
             if (last.term() > ballot.term()) {
                 throw damage(
-                        "the ballot is of term %d, and the log ends with entry %s"
+                        "the ballot has term %d, but the log ends with entry %s"
                                 .formatted(ballot.term(), last),
                         REMEDY);
             }
@@ -120,15 +118,15 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             var base = log.previous();
             if (base.index() > snapshot.index()) {
                 throw new CorruptLogException(
-                        ("the log begins behind entry %s, and no snapshot goes up to there: put"
-                                        + " the snapshots back, or let the member begin anew under"
-                                        + " a new id")
+                        ("the log starts after entry %s, but no snapshot covers that"
+                                        + " entry: restore the snapshots, or re-add the member with a new"
+                                        + " id")
                                 .formatted(base));
             }
             if (contradict(base, snapshot)) {
                 throw damage(
-                        ("the log begins behind entry %s, and the newest snapshot ends with entry"
-                                        + " %s: they cannot both have been committed")
+                        ("the log starts after entry %s, but the newest snapshot ends with"
+                                        + " entry %s: they cannot both have been committed")
                                 .formatted(base, snapshot),
                         REMEDY);
             }
@@ -138,28 +136,28 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkCovered() throws CorruptLogException {
             if (contradict(applied, snapshot)) {
                 throw damage(
-                        ("the state machine has applied entry %s, and the newest snapshot ends with"
-                                        + " entry %s: they cannot both have been committed")
+                        ("the state machine has applied entry %s, but the newest snapshot"
+                                        + " ends with entry %s: they cannot both have been committed")
                                 .formatted(applied, snapshot),
                         MACHINE_REMEDY);
             }
         }
 
-        /// A member applies only what is in its own log, on disk, and the log keeps that until a
-        /// snapshot holds it.
+        /// A member applies only entries that are durable in its own log, which keeps them until a
+        /// snapshot covers them.
         private void checkInLog() throws CorruptLogException {
             if (!holds(log, applied)) {
                 var there = applied.index() > log.lastIndex() ? "ends with" : "holds";
                 throw damage(
-                        "the state machine has applied entry %s, and the log %s entry %s"
+                        "the state machine has applied entry %s, but the log %s entry %s"
                                 .formatted(applied, there, lastUpTo(applied.index())),
                         MACHINE_REMEDY);
             }
             if (!holds(log, snapshot)) {
                 throw damage(
-                        ("the state machine has applied entry %s, which the log holds, and the"
-                                        + " newest snapshot ends with entry %s, which the log does"
-                                        + " not hold")
+                        ("the state machine has applied entry %s, which the log holds, but"
+                                        + " the newest snapshot ends with entry %s, which the log does not"
+                                        + " hold")
                                 .formatted(applied, snapshot),
                         MACHINE_REMEDY);
             }
@@ -171,13 +169,13 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
                     : new EntryId(log.termAt(index), index);
         }
 
-        /// Is `entry` in the log, or the one before it? It must not be earlier.
+        /// Whether `entry` is in the log or directly precedes it. It must not be earlier.
         private static boolean holds(LogSlice log, EntryId entry) {
             return entry.index() <= log.lastIndex() && log.termAt(entry.index()) == entry.term();
         }
 
-        /// Is it impossible that both entries were committed? The first one must not be later than
-        /// the second.
+        /// Whether the two entries cannot both be committed. The first must not be later than the
+        /// second.
         private static boolean contradict(EntryId earlier, EntryId later) {
             return earlier.index() == later.index()
                     ? earlier.term() != later.term()

@@ -43,7 +43,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The running parts of a member, behind [RaftNode]: its lanes, and its start and end.
+/// The implementation behind [RaftNode]: wires up a member's lanes, and starts and stops them.
 public final class RunningMember<R> {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
@@ -122,7 +122,7 @@ public final class RunningMember<R> {
         return setup;
     }
 
-    /// The way in for everything that the event loop must know.
+    /// The entry point for all input to the event loop.
     public Inbox<R> inbox() {
         return inbox;
     }
@@ -194,7 +194,7 @@ public final class RunningMember<R> {
         return loop.statePublisher().listeners();
     }
 
-    /// Reads the present state of the state machine.
+    /// Reads the current state of the state machine.
     void ask(PendingRequest.Read<?> query) {
         lanes.applier().ask(0, List.of(query));
         if (lanes.applier().hasWork()) {
@@ -222,7 +222,7 @@ public final class RunningMember<R> {
         }
     }
 
-    /// On the apply lane, whenever more may be applied. Somebody may wait for just that.
+    /// Called after each run of the apply lane. Wakes the lanes that wait for applied entries.
     private void onApplied() {
         var now = now();
         lanes.applier().wakeAt(lanes.divergence().run(now));
@@ -250,22 +250,22 @@ public final class RunningMember<R> {
     private void fail(Throwable reason) {
         try {
             if (failure.compareAndSet(null, reason)) {
-                // Reported before it is logged, because the log may hang.
+                // Reported before it is logged, because logging may hang.
                 toldFailure.complete(reason);
                 logEnd(reason);
             }
         } finally {
-            stop(); // Also where there is no memory left for the last word.
+            stop(); // Even if logging runs out of memory.
         }
     }
 
     private void logEnd(Throwable reason) {
         if (reason instanceof DivergedException) {
-            LOG.error("member {} stops: {}", setup.member(), reason.getMessage());
+            LOG.error("member {} is stopping: {}", setup.member(), reason.getMessage());
         } else {
             LOG.error(
-                    "member {} stops: {}. Its data is unchanged: remove the cause, then start "
-                            + "it again",
+                    "member {} is stopping: {}. Its data is unchanged: fix the cause,"
+                            + " then restart it",
                     setup.member(),
                     described(reason),
                     reason);
@@ -296,8 +296,8 @@ public final class RunningMember<R> {
         }
     }
 
-    /// The apply lane may be waiting for an answer of this member. It gets one soon, so that the
-    /// lane can end.
+    /// A callback on the apply lane may be blocked on a future of this member. Fail those futures
+    /// after a delay, so that the lane can stop.
     private boolean closeLanes(RaftException.Stopped perhaps) {
         var isClosed = new CompletableFuture<Boolean>();
         var _ =
@@ -331,7 +331,7 @@ public final class RunningMember<R> {
             setup.environment().store().markUnusable(reason);
         } catch (IOException e) {
             LOG.error(
-                    "member {} could not mark its data as unusable: {}. Do not start it again",
+                    "member {} could not mark its data as unusable: {}. Do not" + " restart it",
                     setup.member(),
                     e.getMessage());
         }
@@ -349,7 +349,7 @@ public final class RunningMember<R> {
         return reason.getMessage() == null ? reason.toString() : reason.getMessage();
     }
 
-    /// Receives messages, on threads of the transport.
+    /// Receives messages, on transport threads.
     private final class Ear implements Transport.Receiver {
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
@@ -357,7 +357,8 @@ public final class RunningMember<R> {
                 return;
             }
             if (message instanceof PeerMessage.SnapshotChunk chunk && !isOfLeader(from, chunk)) {
-                metrics.counterRecorder().count(RaftCounter.MESSAGES_DROPPED); // Leaders ask again.
+                metrics.counterRecorder()
+                        .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
             } else if (message instanceof PeerMessage.SnapshotChunk
                     || message instanceof PeerMessage.SnapshotAck) {
                 lanes.hearOfSnapshot(from, message);

@@ -1,11 +1,11 @@
 package io.balsa.raft.node.metrics;
 
-/// The stages of an entry on its leader, for time measurements. The first stage is measured from
-/// the proposal, the others from the turn of the event loop that accepted the entry. While
-/// proposals are being collected into a batch, both times run.
+/// The stages of an entry on the leader, for latency measurements. The first stage is measured from
+/// the proposal, the others from the event loop iteration that accepted the entry. Time spent
+/// batching counts toward both.
 public enum EntryStage {
-    /// The entry is in the leader's log, in memory. Measured from the first proposal of the batch
-    /// by a caller on this member. Batches that other members forwarded are not measured.
+    /// The entry is in the leader's log, in memory. Measured from the first local proposal in the
+    /// batch. Batches that other members forwarded are not measured.
     PROPOSED,
     /// The entry is on the leader's disk.
     APPENDED,

@@ -3,7 +3,7 @@ package io.balsa.raft.node.metrics;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A histogram of durations at one moment. Values are accurate to one part in sixteen.
+/// An immutable histogram of durations. Values are accurate to one part in sixteen.
 public final class Histogram {
     private static final int FINE_BITS = 4;
     private static final int FINE = 1 << FINE_BITS;
@@ -104,7 +104,7 @@ public final class Histogram {
 
     @Override
     public String toString() {
-        return "%,d times, median %,d ns, 99%% within %,d ns, at most %,d ns"
+        return "%,d samples, p50 %,d ns, p99 %,d ns, max %,d ns"
                 .formatted(count, nanosAtPercentile(50), nanosAtPercentile(99), maxNanos);
     }
 

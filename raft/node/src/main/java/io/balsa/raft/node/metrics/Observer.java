@@ -8,8 +8,8 @@ import io.balsa.raft.log.Entry;
 
 import java.util.List;
 
-/// Observes a member from within, on its own lanes. For tests that check invariants, for tracing
-/// and for metrics.
+/// Hooks into a member, called on its own lanes. For invariant checks in tests, tracing and
+/// metrics.
 public interface Observer {
     /// Observes nothing.
     Observer NONE = new Observer() {};
@@ -28,10 +28,10 @@ public interface Observer {
     /// The state machine is about to apply a command.
     default void onApply(EntryId id) {}
 
-    /// The state machine has applied a command. Its caller is answered next.
+    /// The state machine has applied a command. Its future is completed next.
     default void onApplied(Entry command) {}
 
-    /// The deltas of the newest snapshot were merged, or not.
+    /// A merge of the newest snapshot's deltas has succeeded or failed.
     default void onMerge(SnapshotMerge merge) {}
 
     /// The state machine is restored from a snapshot.

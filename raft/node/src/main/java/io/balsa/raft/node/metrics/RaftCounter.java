@@ -2,25 +2,26 @@ package io.balsa.raft.node.metrics;
 
 /// The counters of a member.
 public enum RaftCounter {
-    ELECTIONS_STARTED("terms in which it stood for election"),
-    ELECTIONS_WON("terms that it began to lead"),
-    ELECTIONS_LOST("elections that it stood for and did not win"),
-    VOTES_GRANTED("votes for others"),
-    VOTES_REJECTED("votes that it refused others"),
-    MESSAGES_SENT("messages handed to the transport, which may drop some and counts those"),
-    MESSAGES_RECEIVED("messages that arrived and were taken in"),
-    MESSAGES_DROPPED("messages that arrived and were dropped because too many waited already"),
-    ENTRIES_APPENDED("entries written to its log"),
-    ENTRIES_APPLIED("commands that its state machine has applied"),
-    DISK_WRITES("writes to its log, each of as many entries as had queued up"),
+    ELECTIONS_STARTED("Elections in which this member was a candidate"),
+    ELECTIONS_WON("Elections won"),
+    ELECTIONS_LOST("Elections lost"),
+    VOTES_GRANTED("Votes granted to other members"),
+    VOTES_REJECTED("Vote requests rejected"),
+    MESSAGES_SENT("Messages passed to the transport, which counts the ones it drops"),
+    MESSAGES_RECEIVED("Messages received and accepted"),
+    MESSAGES_DROPPED("Received messages dropped because the inbox was full"),
+    ENTRIES_APPENDED("Entries appended to the log"),
+    ENTRIES_APPLIED("Commands applied to the state machine"),
+    DISK_WRITES("Batched writes to the log"),
     DIVERGENCES(
-            "digests of other members that contradict its own: one of the two holds wrong data"),
-    SNAPSHOTS_BUILT("snapshots of its own state that it has put on disk"),
-    SNAPSHOTS_SENT("snapshots that it began to send to a follower"),
-    SNAPSHOTS_INSTALLED("snapshots of a leader that it has put in place of its own state"),
-    READS_LINEARIZABLE("reads that a quorum had to confirm"),
-    READS_LEASE("reads for which the leader's lease was enough, where it is allowed"),
-    READS_LOCAL("reads of its own state as it was");
+            "Digests from other members that conflict with this member's: one"
+                    + " of the two has diverged"),
+    SNAPSHOTS_BUILT("Snapshots taken and persisted"),
+    SNAPSHOTS_SENT("Snapshot transfers started to followers"),
+    SNAPSHOTS_INSTALLED("Snapshots installed from a leader"),
+    READS_LINEARIZABLE("Linearizable reads, confirmed by a quorum"),
+    READS_LEASE("Reads that the leader's lease may confirm, if lease reads are" + " enabled"),
+    READS_LOCAL("Local reads, which may be stale");
 
     private final String what;
 
@@ -28,7 +29,7 @@ public enum RaftCounter {
         this.what = what;
     }
 
-    /// Describes what is counted, as in "votes for others".
+    /// Describes what is counted, as in "Elections won".
     public String what() {
         return what;
     }

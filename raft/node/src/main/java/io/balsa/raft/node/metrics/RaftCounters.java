@@ -9,7 +9,7 @@ import java.util.SortedMap;
 /// The counters of a member since its start.
 ///
 /// @param counts the value of every [RaftCounter]
-/// @param rejections the number of refused requests by the name of the limit (`requestSize` for
+/// @param rejections the number of rejected requests by the name of the limit (`requestSize` for
 ///   requests that are too large, `disk` for a full disk)
 public record RaftCounters(Map<RaftCounter, Long> counts, SortedMap<String, Long> rejections) {
     public RaftCounters {

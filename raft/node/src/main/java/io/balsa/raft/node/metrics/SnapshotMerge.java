@@ -30,13 +30,13 @@ public record SnapshotMerge(
         /// There is no snapshot.
         MERGE_BASELINE_MISSING,
 
-        /// The files of the snapshot do not begin with a sound base.
+        /// The snapshot's files do not begin with an intact base.
         MERGE_BASELINE_PATH_REQUIRED,
 
-        /// A file of the snapshot is gone.
+        /// A file of the snapshot is missing.
         MERGE_BASELINE_PATH_MISSING,
 
-        /// A test wanted it to fail.
+        /// A test injected the failure.
         MERGE_INJECTED_FAILURE,
 
         /// Anything else, such as a full disk. The log line has the reason.

@@ -1,5 +1,4 @@
-/// What can be measured of a member: counters, histograms of times, and an [Observer] for tests and
-/// tracing.
+/// A member's metrics: counters, latency histograms, and an [Observer] for tests and tracing.
 @NullMarked
 package io.balsa.raft.node.metrics;
 

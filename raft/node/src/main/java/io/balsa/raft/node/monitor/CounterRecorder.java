@@ -18,8 +18,8 @@ public final class CounterRecorder {
     private final EnumMap<RaftCounter, LongAdder> counts = new EnumMap<>(RaftCounter.class);
     private final Map<String, LongAdder> refusals = new ConcurrentHashMap<>();
 
-    /// The limits for which requests can be refused. Listed from the start, so that each metric
-    /// exists before its first refusal.
+    /// The limits that can reject requests. Registered up front, so that each metric exists before
+    /// its first rejection.
     private static final List<String> LIMITS =
             List.of(
                     "disk",
@@ -48,7 +48,7 @@ public final class CounterRecorder {
     }
 
     private LongAdder adder(RaftCounter counter) {
-        return requireNonNull(counts.get(counter), "every counter is there from the start");
+        return requireNonNull(counts.get(counter), "every counter is registered up front");
     }
 
     /// Counts `requests` that failed for `reason`, if that is a limit.

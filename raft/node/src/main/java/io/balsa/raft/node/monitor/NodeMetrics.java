@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 
-/// The counters and times of one member.
+/// The counters and latencies of one member.
 public final class NodeMetrics {
     private final CounterRecorder counterRecorder = new CounterRecorder();
     private final StageTimer stages = new StageTimer();
@@ -47,7 +47,7 @@ public final class NodeMetrics {
         return clock.getAsLong();
     }
 
-    /// A write to the log has finished, which began at `begun`.
+    /// A log write that began at `begun` has completed.
     public void onWritten(List<Entry> entries, long begun) {
         counterRecorder.count(RaftCounter.DISK_WRITES);
         counterRecorder.count(RaftCounter.ENTRIES_APPENDED, entries.size());
@@ -56,7 +56,7 @@ public final class NodeMetrics {
         observer.onWritten(entries, nanos);
     }
 
-    /// The times of writes to the log.
+    /// The latency of log writes.
     public Histogram diskWrites() {
         return diskWrites.histogram();
     }
@@ -115,12 +115,12 @@ public final class NodeMetrics {
         }
     }
 
-    /// Does [#onTurn] have to be called?
+    /// Whether [#onIteration] has to be called.
     public boolean isWatching() {
         return isCandidate || stages.isOn();
     }
 
-    /// The turn that began at `now` ends with `state`.
+    /// The iteration that began at `now` ends with `state`.
     public void onTurn(RaftState state, StageTimer.Batch batch, long now) {
         if (isCandidate && state.role() instanceof Role.Follower) {
             isCandidate = false;

@@ -21,12 +21,12 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// Tells the operator what happens in the group: changes of the leader, of the membership and of
-/// this member's status, and what needs attention. Runs on the event loop only.
+/// Logs events for the operator: changes of leader, membership and this member's status, and
+/// conditions that need attention. Runs on the event loop only.
 public final class OperatorLog {
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
 
-    /// The time between two log lines about messages that somebody may have forged.
+    /// The minimum interval between warnings about possibly forged messages.
     private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final MemberId self;
@@ -47,7 +47,7 @@ public final class OperatorLog {
         unprovenVoters = new UnprovenVoterWarnings(self, timing.electionMaxNanos(), log);
     }
 
-    /// Called in every turn with a change, so unchanged values cost only a few comparisons.
+    /// Called in every iteration with a change, so unchanged values cost only a few comparisons.
     public void onState(RaftState before, RaftState after, long now) {
         if (before.term() != after.term() || !before.role().equals(after.role())) {
             onRole(before, after, now);
@@ -55,7 +55,7 @@ public final class OperatorLog {
         if (!before.committed().id().equals(after.committed().id())) {
             var committed = after.committed();
             log.info(
-                    "member {}: the group is now {} (entry {})",
+                    "member {}: the membership is now {} (entry {})",
                     self,
                     committed.membership(),
                     committed.id());
@@ -63,8 +63,7 @@ public final class OperatorLog {
         if (before.membershipStatus() != after.membershipStatus()
                 && after.membershipStatus() == MembershipStatus.REMOVED) {
             log.warn(
-                    "member {} was removed from its group and can be stopped. Its id must "
-                            + "never be used again",
+                    "member {} was removed and can be stopped. Its id must never be" + " reused",
                     self);
         }
         if (before.logTrust() != after.logTrust()) {
@@ -74,11 +73,15 @@ public final class OperatorLog {
 
     private void onRole(RaftState before, RaftState after, long now) {
         switch (after.role()) {
-            case Role.Leader _ -> log.info("member {} leads term {}", self, after.term());
+            case Role.Leader _ ->
+                    log.info("member {} became leader in term {}", self, after.term());
             case Role.Candidate _ ->
-                    log.info("member {} stands for election in term {}", self, after.term());
+                    log.info("member {} started an election in term {}", self, after.term());
             case Role.PreCandidate _ ->
-                    log.debug("member {} asks for pre-votes for term {}", self, after.term() + 1);
+                    log.debug(
+                            "member {} is requesting pre-votes for term {}",
+                            self,
+                            after.term() + 1);
             case Role.Follower(var leader) -> {
                 if (before.role() instanceof Role.Leader) {
                     onLeadershipLost(before, after, now);
@@ -86,17 +89,17 @@ public final class OperatorLog {
                 if (leader != null && !Objects.equals(before.leader(), leader)) {
                     log.info("member {} follows member {} in term {}", self, leader, after.term());
                 } else if (leader == null && before.leader() != null) {
-                    log.info("member {} knows no leader in term {}", self, after.term());
+                    log.info("member {} has no leader in term {}", self, after.term());
                 }
             }
         }
     }
 
-    /// If a leader stops within its term, it stepped down by itself, usually because too few
-    /// members answer.
+    /// A leader that loses leadership within its term has stepped down, usually because it lost its
+    /// quorum.
     private void onLeadershipLost(RaftState before, RaftState after, long now) {
         if (before.term() != after.term()) {
-            log.info("member {} no longer leads; term {}", self, after.term());
+            log.info("member {} lost leadership; the term is now {}", self, after.term());
             return;
         }
         var heard =
@@ -104,8 +107,8 @@ public final class OperatorLog {
                         .map(follower -> "member " + follower.getKey() + " " + heard(follower, now))
                         .collect(Collectors.joining(", "));
         log.warn(
-                "member {} gives up leading term {}. It last heard {}; a leader must hear a"
-                        + " majority every {} ms",
+                "member {} stepped down as leader of term {}. Last contact: {}; a"
+                        + " leader must hear from a majority every {} ms",
                 self,
                 after.term(),
                 heard,
@@ -122,24 +125,26 @@ public final class OperatorLog {
     private void onCredit(LogTrust before, LogTrust after) {
         if (after == LogTrust.ISOLATED) {
             log.warn(
-                    "member {} was isolated by its leader: it lost entries that it "
-                            + "had acknowledged, because its disk was lost or an old copy was "
-                            + "restored. It does not take part until an operator readmits it",
+                    "member {} was isolated by its leader: it lost entries that it"
+                            + " had acknowledged, because its disk was lost or an old copy was"
+                            + " restored. It does not participate until an operator readmits it",
                     self);
         } else if (before == LogTrust.ISOLATED) {
-            log.info("member {} is allowed back into its group", self);
+            log.info("member {} was readmitted", self);
         } else if (before == LogTrust.REPAIRING && after == LogTrust.PROVEN) {
-            log.info("member {} has all data again that was damaged, and can lead again", self);
+            log.info(
+                    "member {} has recovered all corrupt data and can become leader" + " again",
+                    self);
         }
     }
 
-    /// What the leader knows about its followers at time `now`, changed or not.
+    /// Reports the leader's view of its followers at time `now`, whether or not it has changed.
     public void onFollowers(
             Membership membership, SortedMap<MemberId, FollowerProgress> followers, long now) {
         unprovenVoters.onFollowers(membership, followers, now);
     }
 
-    /// This member leads no more.
+    /// This member is no longer the leader.
     public void onNoFollowers() {
         unprovenVoters.onNoLeader();
     }
@@ -152,10 +157,9 @@ public final class OperatorLog {
         isForgeryTold = true;
         forgeryToldAt = now;
         log.warn(
-                "ignored a message that claims to come from member {}: its term is "
-                        + "{}, this member's is {}, and elections cannot have led there. "
-                        + "Somebody else may have sent it: use TLS or a shared secret on all "
-                        + "members",
+                "ignored a message that claims to be from member {}: its term is"
+                        + " {}, this member's is {}, and elections cannot explain the gap."
+                        + " It may be forged: use TLS or a shared secret on all members",
                 from,
                 theirs,
                 own);
@@ -164,9 +168,9 @@ public final class OperatorLog {
     /// A member lost entries that it had acknowledged, so an operator must decide.
     public void onRevert(Effect.ReportRevert revert) {
         log.error(
-                "member {} had acknowledged the log up to entry {} and now ends "
-                        + "with {}: its disk was lost, or an old copy was restored. It does "
-                        + "not take part until an operator readmits it",
+                "member {} had acknowledged the log up to entry {}, but its log"
+                        + " now ends with {}: its disk was lost, or an old copy was"
+                        + " restored. It does not participate until an operator readmits it",
                 revert.member(),
                 revert.acknowledged(),
                 revert.found());

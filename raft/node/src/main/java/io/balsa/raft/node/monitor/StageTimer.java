@@ -8,17 +8,17 @@ import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Measures how long entries take from stage to stage, with one mark for each turn of the event
-/// loop. Runs on the event loop only, except the switch and the results.
+/// Measures the stage latencies of entries, with one mark per event loop iteration. Runs on the
+/// event loop only, except for the switch and the results.
 public final class StageTimer {
-    /// If more turns than this are in progress, further ones are not measured.
+    /// The maximum number of outstanding marks; further iterations are not measured.
     private static final int MARKS_MAX = 65_536;
 
     private final Map<EntryStage, Histogram.Recorder> recorders = new EnumMap<>(EntryStage.class);
     private final Map<EntryStage, ArrayDeque<Mark>> marks = new EnumMap<>(EntryStage.class);
     private volatile boolean isOn;
 
-    /// When something was last applied. So the event loop need not wake up to measure that.
+    /// When entries were last applied, so that the event loop need not wake up to measure it.
     private volatile long appliedAt;
 
     private long markedIndex;
@@ -27,10 +27,9 @@ public final class StageTimer {
     /// `entries` entries up to `lastIndex` were accepted at `time`.
     private record Mark(long lastIndex, long entries, long time) {}
 
-    /// The entries that one turn added to the log.
+    /// The entries that one iteration appended to the log.
     ///
-    /// @param offeredAt when the first of this member's callers proposed; [Long#MAX_VALUE] if
-    ///   unknown
+    /// @param offeredAt when the first local proposal arrived; [Long#MAX_VALUE] if unknown
     /// @param takenAt when the event loop accepted them
     public record Batch(long offeredAt, long takenAt) {}
 
@@ -59,7 +58,7 @@ public final class StageTimer {
         return shown;
     }
 
-    /// Everything that is applied was so before `now`.
+    /// Records the time of the last run of the apply lane.
     public void onApplied(long now) {
         if (isOn) {
             appliedAt = now;
@@ -68,7 +67,7 @@ public final class StageTimer {
 
     // ---- On the event loop ----
 
-    /// The turn that began at `now` ends. New entries in this leader's log are `batch`.
+    /// Ends the iteration that began at `now`, in which this leader appended `batch`.
     void onTurn(RaftState state, boolean isLeader, Batch batch, long now) {
         if (!isOn || !isLeader || state.term() != markedTerm) {
             marks.values().forEach(ArrayDeque::clear);

@@ -13,8 +13,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Logs, on the leader, which voters do not count towards majorities, if that lasts longer than an
-/// election. It logs this once, and once more when they count again. Runs on the event loop only.
+/// Warns, on the leader, about voters that have not counted toward quorums for longer than an
+/// election timeout. It logs once, and once more when they count again. Runs on the event loop
+/// only.
 final class UnprovenVoterWarnings {
     private final MemberId self;
     private final long timeoutNanos;
@@ -28,7 +29,7 @@ final class UnprovenVoterWarnings {
         this.log = log;
     }
 
-    /// The leader's knowledge of its followers at time `now`.
+    /// Reports the leader's view of its followers at time `now`.
     void onFollowers(
             Membership membership, SortedMap<MemberId, FollowerProgress> followers, long now) {
         followers.forEach((member, progress) -> {
@@ -46,7 +47,7 @@ final class UnprovenVoterWarnings {
         missedSince.remove(member);
         if (told.remove(member)) {
             log.info(
-                    "member {}, the leader: member {} counts towards majorities again",
+                    "member {}, the leader: member {} counts toward the quorum again",
                     self,
                     member);
         }
@@ -56,7 +57,7 @@ final class UnprovenVoterWarnings {
         var since = missedSince.computeIfAbsent(member, _ -> now);
         if (now - since >= timeoutNanos && told.add(member)) {
             log.warn(
-                    "member {}, the leader: member {} does not count towards majorities: {}",
+                    "member {}, the leader: member {} does not count toward the" + " quorum: {}",
                     self,
                     member,
                     reason(progress));
@@ -68,11 +69,11 @@ final class UnprovenVoterWarnings {
             return "it is isolated until an operator readmits it";
         }
         return progress.heardAt() == Message.NO_STAMP
-                ? "it has not answered yet"
+                ? "it has not responded yet"
                 : "its log was empty, and it must first receive all committed entries";
     }
 
-    /// This member stopped leading.
+    /// This member is no longer the leader.
     void onNoLeader() {
         missedSince.clear();
         told.clear();

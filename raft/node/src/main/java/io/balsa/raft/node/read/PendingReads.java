@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Linearizable reads that wait for the index that they must see. All reads of one turn are one
-/// read for the core. Runs on the event loop only.
+/// Linearizable reads that wait for their read index. All reads of one iteration are a single read
+/// for the core. Runs on the event loop only.
 public final class PendingReads {
     private final Applier<?> applier;
     private final CallerReplies replies;
@@ -29,17 +29,17 @@ public final class PendingReads {
         this.replies = replies;
     }
 
-    /// A read that must see everything that was committed before.
+    /// Adds a linearizable read.
     ///
-    /// @param lease may the leader's lease confirm it?
+    /// @param lease whether the leader's lease may confirm it
     public void add(PendingRequest.Read<?> query, boolean lease) {
         (lease ? gatheredForLease : gathered).add(query);
     }
 
-    /// The loop has read all waiting reads. They go to the core now.
+    /// Called after the inbox is drained. Submits the batched reads to the core.
     ///
-    /// @param isRemoved whether this member was removed from its group, so that nobody confirms its
-    ///   reads
+    /// @param isRemoved whether this member was removed from its group, so that no leader confirms
+    ///   its reads
     /// @param core processes events
     public void flush(boolean isRemoved, Consumer<Event> core) {
         flush(gathered, false, isRemoved, core);

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The listeners to a member's state, on a lane of their own. They always get the latest state, one
-/// at a time, so a slow listener delays only other listeners. The lane exists only if somebody
-/// listens.
+/// at a time, so a slow listener delays only other listeners. The lane is created with the first
+/// listener.
 public final class StateListeners {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
@@ -30,7 +30,7 @@ public final class StateListeners {
     private final Supplier<RaftState> latest;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
-    /// How many of them want to see every entry. That costs a lot on a busy member.
+    /// How many listeners want per-entry updates, which are expensive on a busy member.
     private final AtomicInteger detailed = new AtomicInteger();
 
     private @Nullable Lane lane;
@@ -39,7 +39,7 @@ public final class StateListeners {
     private interface Listener {
         void see(RaftState state);
 
-        /// Does it want to see every entry?
+        /// Whether it wants per-entry updates.
         default boolean isDetailed() {
             return false;
         }
@@ -53,14 +53,14 @@ public final class StateListeners {
         this.latest = latest;
     }
 
-    /// Does anybody want to see every entry?
+    /// Whether any listener wants per-entry updates.
     boolean areDetailed() {
         return detailed.get() > 0;
     }
 
     /// The state may have changed. Can be called on any thread.
     ///
-    /// @param isOfGroup has more changed than entries?
+    /// @param isOfGroup whether more than log positions has changed
     void wake(boolean isOfGroup) {
         if (isOfGroup ? !listeners.isEmpty() : areDetailed()) {
             var woken = lane();
@@ -177,11 +177,11 @@ public final class StateListeners {
         try {
             news.run();
         } catch (RuntimeException e) {
-            LOG.error("a listener failed; it is told of the next change all the same", e);
+            LOG.error("a state listener failed; it stays subscribed", e);
         }
     }
 
-    /// Ends the lane after the call in progress.
+    /// Stops the lane after the call in progress.
     public void close() {
         var last = endOfLane();
         if (last != null) {

@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Publishes a member's state, and tells those who wait for another one. Runs on the event loop
-/// only, except reading the state.
+/// Publishes a member's state, and notifies waiters and listeners. Runs on the event loop only,
+/// except for reading the state.
 public final class StatePublisher {
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -41,7 +41,7 @@ public final class StatePublisher {
     private volatile boolean isAwaited;
     private volatile long heardAt = NEVER;
 
-    /// @param transfers the snapshot that is on its way to a member, if there is one
+    /// @param transfers the snapshot transfer in progress to a member, if any
     public StatePublisher(
             RaftSetup<?> setup,
             Raft raft,
@@ -59,19 +59,20 @@ public final class StatePublisher {
 
     // ---- On any thread ----
 
-    /// The state at the end of the latest turn.
+    /// The state at the end of the latest iteration.
     public RaftState state() {
         return state.at(applier.appliedIndex(), leaderContactAgeNanos());
     }
 
-    /// The time since a leader was heard; [Long#MAX_VALUE] for never.
+    /// The time since the last contact with a leader; [Long#MAX_VALUE] for never.
     private long leaderContactAgeNanos() {
         var heard = heardAt;
         var now = setup.environment().runtime().now();
         return heard == NEVER ? Long.MAX_VALUE : Math.max(0, now - heard);
     }
 
-    /// Does anybody wait for every change, including one that only the apply lane sees?
+    /// Whether a waiter or listener needs every change, including those that only the apply lane
+    /// sees.
     public boolean isFollowed() {
         return isAwaited || listeners.areDetailed();
     }
@@ -87,7 +88,7 @@ public final class StatePublisher {
         isAwaited = true;
     }
 
-    /// The turn ends at `now`: publishes the new state, and tells the operator what has changed.
+    /// Called at the end of an iteration: publishes the new state and logs what has changed.
     public void publish(long now, OperatorLog operatorLog) {
         heardAt = raft.heardAt();
         noteFollowers(now, operatorLog);
@@ -130,8 +131,8 @@ public final class StatePublisher {
                 || !shown.followers().equals(followers);
     }
 
-    /// Costs something in every turn of a busy leader, so it is done rarely unless somebody waits
-    /// for changes.
+    /// Too costly for every iteration of a busy leader, so it runs once per heartbeat interval
+    /// unless a waiter or listener needs every change.
     private void noteFollowers(long now, OperatorLog operatorLog) {
         var isLeader = raft.role() instanceof Role.Leader;
         if (!isLeader) {
@@ -148,7 +149,7 @@ public final class StatePublisher {
             progresses.forEach((member, progress) ->
                     noted.put(member, noted(progress, transfers.apply(member), now)));
             operatorLog.onFollowers(raft.membership(), progresses, now);
-            followers = unmodifiableSortedMap(noted); // Once, not again for each state.
+            followers = unmodifiableSortedMap(noted); // Wrapped once, not for each state.
             followersNotedAt = now;
         }
     }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public final class StateWaits {
     /// A caller that waits for a state of this member.
     ///
-    /// @param what describes the state, for people
+    /// @param what describes the state, for the error message
     /// @param deadline when the wait expires, on the member's clock
     public record Wait(
             String what,
@@ -27,7 +27,7 @@ public final class StateWaits {
             long deadline,
             CompletableFuture<RaftState> answer) {
 
-        /// Checks the state. Returns true if the wait is over.
+        /// Checks the state. Returns true if the wait has completed or failed.
         boolean isOver(RaftState state, long now, CallerReplies replies) {
             try {
                 if (answer.isDone()) {
@@ -47,7 +47,7 @@ public final class StateWaits {
             }
             var late =
                     new RaftException.TimedOut(
-                            "waited %,.3f s for %s; the last that was seen is %s"
+                            "timed out after %,.3f s waiting for %s; the last state was %s"
                                     .formatted(timeoutNanos / 1e9, what, state));
             replies.give(() -> fail(late));
             return true;
@@ -79,7 +79,7 @@ public final class StateWaits {
         waiting = new ArrayList<>();
         for (var wait : before) {
             if (end != null) {
-                wait.fail(end); // One of those before it has ended the member.
+                wait.fail(end); // An earlier wait has stopped the member.
             } else if (!wait.isOver(state, now, replies)) {
                 waiting.add(wait);
             }

@@ -13,10 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /// A [NodeRuntime] whose lanes share the threads of an executor. Any number of members may use it.
 ///
-/// Lanes that follow each other on one thread wake no other. With logs in memory, a single thread
-/// answers a lone caller fastest. But a lane that waits for a disk or a state machine keeps its
-/// thread, and if none is left, heartbeats are late. So members with disks want a [ThreadRuntime].
-/// Listeners run on these threads, too: one that waits for its member may wait for ever.
+/// Lanes that run back to back on one thread avoid wake-ups, so with in-memory logs a single thread
+/// gives the lowest latency for a single caller. But a lane that blocks on a disk or a state
+/// machine keeps its thread, and heartbeats are delayed when none is left. Use a [ThreadRuntime]
+/// for members with disks. Listeners also run on these threads: one that blocks on its member can
+/// deadlock.
 ///
 /// @param executor must run until the members are closed
 public record ExecutorRuntime(ScheduledExecutorService executor) implements NodeRuntime {
@@ -43,7 +44,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
         private final Runnable task;
         private final ReentrantLock running = new ReentrantLock();
 
-        /// The requests that no run has served yet. Who makes the first one starts the run.
+        /// The wake-ups that no run has served yet. The first one schedules the run.
         private final AtomicInteger requests = new AtomicInteger();
 
         private volatile boolean isClosed;
@@ -72,7 +73,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
                 }
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("the lane {} ends by mistake", name, e);
+                LOG.error("lane {} terminated unexpectedly", name, e);
             } finally {
                 running.unlock();
             }
@@ -81,7 +82,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
             }
         }
 
-        /// An earlier timer is left as it is: a run too many is cheaper than a timer for each run.
+        /// Keeps an earlier timer: a spurious run is cheaper than a new timer for each run.
         @Override
         public void wakeAt(long nanos) {
             var now = System.nanoTime();

@@ -2,7 +2,7 @@ package io.balsa.raft.node.runtime;
 
 import java.time.Duration;
 
-/// Calculates with times in nanoseconds, without overflow.
+/// Saturating arithmetic for times in nanoseconds.
 public final class Nanos {
     private Nanos() {}
 
@@ -14,7 +14,7 @@ public final class Nanos {
         }
     }
 
-    /// The time `patience` after `now`; [Long#MAX_VALUE] for never.
+    /// The time `timeout` after `now`; [Long#MAX_VALUE] for never.
     public static long after(long now, long patience) {
         var time = now + patience;
         return patience > 0 && time < now ? Long.MAX_VALUE : time;

@@ -20,7 +20,7 @@ public interface NodeRuntime {
         return lane(name, task);
     }
 
-    /// Passes an answer from a lane that must not block to its caller. The caller's callbacks may
-    /// take long, or wait for this member.
+    /// Completes a future on behalf of a lane that must not block. The future's callbacks may be
+    /// slow, or block on this member.
     void callBack(Runnable answer);
 }

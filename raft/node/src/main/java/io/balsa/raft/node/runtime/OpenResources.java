@@ -12,13 +12,13 @@ public final class OpenResources implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /// Also closes `part`.
+    /// Registers `part` to be closed.
     public synchronized <T extends AutoCloseable> T add(T part) {
         open.push(part);
         return part;
     }
 
-    /// No longer closes `part`, because somebody else does.
+    /// Unregisters `part`, because its ownership has been transferred.
     public synchronized void release(AutoCloseable part) {
         open.remove(part);
     }
@@ -30,7 +30,7 @@ public final class OpenResources implements AutoCloseable {
             try {
                 open.pop().close();
             } catch (Exception failure) {
-                LOG.warn("could not close a part of this member", failure);
+                LOG.warn("could not close a resource of this member", failure);
             }
         }
     }

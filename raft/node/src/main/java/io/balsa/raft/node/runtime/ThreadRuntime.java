@@ -69,7 +69,7 @@ public final class ThreadRuntime implements NodeRuntime {
                 task.run();
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("the lane {} ends by mistake", Thread.currentThread().getName(), e);
+                LOG.error("lane {} terminated unexpectedly", Thread.currentThread().getName(), e);
                 throw e;
             }
         }
@@ -102,12 +102,12 @@ public final class ThreadRuntime implements NodeRuntime {
         }
     }
 
-    /// Waits for something for at most `nanos`, and returns whether it has happened.
+    /// Waits at most `nanos` for a condition, and returns whether it was met.
     interface TimedWait {
         boolean await(long nanos) throws InterruptedException;
     }
 
-    /// Goes on waiting after an interrupt, which is kept for the caller.
+    /// Keeps waiting after an interrupt, and restores the interrupt status afterwards.
     static boolean awaitUninterruptibly(long nanos, TimedWait wait) {
         var begun = System.nanoTime();
         var isInterrupted = false;

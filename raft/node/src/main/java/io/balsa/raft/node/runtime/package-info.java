@@ -1,5 +1,5 @@
-/// The threads and the clock of a member. Programs use [ThreadRuntime]. Implement [NodeRuntime] to
-/// run members on threads of your own, or with a simulated clock.
+/// The threads and the clock of a member. Applications use [ThreadRuntime]. Implement [NodeRuntime]
+/// to run members on your own threads, or with a simulated clock.
 @NullMarked
 package io.balsa.raft.node.runtime;
 

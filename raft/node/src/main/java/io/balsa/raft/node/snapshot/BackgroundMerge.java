@@ -27,11 +27,11 @@ import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Merges the deltas of the newest snapshot into a new base, from the files alone. On the snapshot
-/// lane, after a snapshot was taken.
+/// Merges the deltas of the newest snapshot into a new base, using only the files. Runs on the
+/// snapshot lane, after a snapshot was taken.
 ///
-/// A merge that a restart interrupted begins again after the next snapshot, so one that ends the
-/// member cannot end it again and again.
+/// A merge that a restart interrupted is retried only after the next snapshot, so one that crashes
+/// the member cannot cause a crash loop.
 final class BackgroundMerge {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundMerge.class);
     private static final int TRIES_MAX = 3;
@@ -45,7 +45,7 @@ final class BackgroundMerge {
     private final LongSupplier clock;
     private final BooleanSupplier isStopping;
 
-    /// The newest snapshot when this last looked.
+    /// The newest snapshot at the last check.
     private @Nullable SnapshotMetadata seen;
 
     private long baseWrittenAt;
@@ -67,10 +67,10 @@ final class BackgroundMerge {
         this.baseWrittenAt = clock.getAsLong();
     }
 
-    /// @param isStopping does the member end?
+    /// @param isStopping whether the member is stopping
     record Environment(LongSupplier clock, Observer observer, BooleanSupplier isStopping) {}
 
-    /// Merges if it is time to. Returns the time of the next call.
+    /// Merges if a merge is due. Returns the time of the next call.
     long run() {
         var now = clock.getAsLong();
         var newest = store.newest();
@@ -136,8 +136,8 @@ final class BackgroundMerge {
                 .addKeyValue("retries", failures)
                 .setCause(reason)
                 .log(
-                        "{}: the deltas of the newest snapshot were not merged: {}. Nothing is"
-                                + " lost; the next attempt follows {}",
+                        "{}: could not merge the deltas of the newest snapshot: {}. No"
+                                + " data is lost; retrying {}",
                         failure,
                         reason.getMessage(),
                         isLast ? "after the next snapshot" : "soon");

@@ -9,10 +9,10 @@ import org.slf4j.spi.LoggingEventBuilder;
 import java.io.IOException;
 import java.util.Arrays;
 
-/// A snapshot could not be received or restored. Log lines say why in fields that alerts can match;
-/// docs/operate/operations.md lists them.
+/// A snapshot could not be received or restored. Log lines give the reason in fields that alerts
+/// can match; docs/operate/operations.md lists them.
 ///
-/// @param baseIndex the entry that the content continues; 0 if it begins with a whole state
+/// @param baseIndex the entry that the content continues from; 0 if it begins with a full state
 /// @param appliedIndex the last entry of the state that it was to continue or replace
 public record InstallFailure(IOException reason, long baseIndex, long appliedIndex) {
     private enum Code {
@@ -28,12 +28,12 @@ public record InstallFailure(IOException reason, long baseIndex, long appliedInd
         }
     }
 
-    /// Has it a code? A full disk has none, for example.
+    /// Whether the failure has an error code. A full disk has none, for example.
     public boolean hasCode() {
         return code() != null;
     }
 
-    /// `line` with the fields of this failure.
+    /// Adds the fields of this failure to `line`.
     public LoggingEventBuilder addTo(LoggingEventBuilder line) {
         var code = code();
         var placed =

@@ -11,9 +11,9 @@ import io.balsa.raft.node.SnapshotTransferLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A snapshot that is being sent to one member. Chunks are sent without waiting, up to a window,
-/// and again from the receiver's position if nothing arrives. A silent receiver is only asked for
-/// its position, again and again. Runs on the transfer lane only.
+/// A snapshot transfer to one member. Chunks are pipelined up to a window, and resent from the
+/// receiver's position after a timeout. An unresponsive receiver only gets repeated probes for its
+/// position. Runs on the transfer lane only.
 final class OutgoingSnapshot implements AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
@@ -22,7 +22,7 @@ final class OutgoingSnapshot implements AutoCloseable {
     private final SnapshotFile file;
     private final SnapshotTransferLimits limits;
 
-    /// Has the receiver said what it has?
+    /// Whether the receiver has reported its position.
     private boolean isKnown;
 
     private boolean isAsked;
@@ -30,7 +30,7 @@ final class OutgoingSnapshot implements AutoCloseable {
     private long arrived;
     private long next;
 
-    /// Where the receiver last missed something, because every later chunk reports the same gap.
+    /// The position of the last retransmission, because every later chunk reports the same gap.
     private long mendedAt = -1;
 
     private long movedAt;
@@ -60,7 +60,7 @@ final class OutgoingSnapshot implements AutoCloseable {
         return new SnapshotTransfer(file.id(), arrived);
     }
 
-    /// Did the last attempt get no answer?
+    /// Whether the last attempt timed out.
     boolean isSilent() {
         return isSilent;
     }
@@ -69,7 +69,7 @@ final class OutgoingSnapshot implements AutoCloseable {
         return file.id();
     }
 
-    /// Does the receiver say for the first time what it has?
+    /// Whether `ack` is the first position report of a receiver that may need only deltas.
     boolean isFirst(SnapshotAck ack) {
         return !isKnown && !file.id().isDelta() && ack.newestIndex() > 0;
     }
@@ -96,14 +96,15 @@ final class OutgoingSnapshot implements AutoCloseable {
         next = Math.max(next, arrived);
     }
 
-    /// The receiver answers again, but others are being served now. It is asked again later.
+    /// The receiver is responsive again, but all transfer slots are taken. It is probed again
+    /// later.
     void putOff(long now) {
         movedAt = now;
         tries = 0;
     }
 
-    /// If nothing has arrived for long, sends again from the receiver's position. Returns false if
-    /// that has happened too often in a row.
+    /// After a timeout, resends from the receiver's position. Returns false after too many
+    /// consecutive timeouts.
     boolean mend(long now) {
         if (isWaiting() && now - movedAt >= limits.chunkTimeoutNanos()) {
             tries++;
@@ -121,12 +122,12 @@ final class OutgoingSnapshot implements AutoCloseable {
         return isAsked && (!isKnown || next > arrived);
     }
 
-    /// When an answer must have come.
+    /// When the current attempt times out.
     long deadline() {
         return isWaiting() ? movedAt + limits.chunkTimeoutNanos() : Long.MAX_VALUE;
     }
 
-    /// Can a chunk or a question be sent now?
+    /// Whether a chunk or a probe can be sent now.
     boolean isReady() {
         return !isAsked
                 || (isKnown

@@ -1,6 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
-/// Limits the bytes per second. Unused bytes are saved up to a limit.
+/// A token bucket that limits bytes per second.
 final class RateLimiter {
     private static final double SECOND = 1e9;
 
@@ -16,7 +16,8 @@ final class RateLimiter {
         saved = savedMax;
     }
 
-    /// Can something be sent now? Its size is subtracted afterwards, even below zero.
+    /// Whether something can be sent now. Its size is deducted afterwards, and may overdraw the
+    /// bucket.
     boolean isFree(long now) {
         if (hasBegun) {
             saved = Math.min(savedMax, saved + (now - countedAt) * bytesPerNano);

@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// The snapshot lane. It writes a frozen state to disk while further commands are applied, one
-/// snapshot at a time.
+/// The snapshot lane. It writes a point-in-time view to disk while further commands are applied,
+/// one snapshot at a time.
 ///
-/// The apply lane asks whether a snapshot is due, and supplies a view of the state.
+/// The apply lane checks whether a snapshot is due, and supplies the view.
 public final class SnapshotBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotBuilder.class);
 
@@ -54,17 +54,17 @@ public final class SnapshotBuilder {
     // Used on the snapshot lane only.
     private long dueAt = Long.MAX_VALUE;
 
-    /// A frozen state that will be written.
+    /// A view that is waiting to be written.
     ///
-    /// @param isDelta does the view hold only what changed since the newest snapshot?
-    /// @param callers those who requested it
+    /// @param isDelta whether the view holds only the changes since the newest snapshot
+    /// @param callers the futures of the requests for it
     private record Frozen(
             SnapshotMetadata metadata,
             StateView view,
             boolean isDelta,
             List<CompletableFuture<EntryId>> callers) {}
 
-    /// @param report told of each snapshot that is on disk
+    /// @param report notified of each snapshot that is durable
     public SnapshotBuilder(SnapshotStore store, SnapshotPolicy policy, Consumer<Event> report) {
         this.store = store;
         this.policy = policy;
@@ -85,8 +85,8 @@ public final class SnapshotBuilder {
         return answer;
     }
 
-    /// Counts entries that a state machine with its own files has applied since the newest
-    /// snapshot, since they are not applied again. Called before the lanes start.
+    /// Counts the entries that a durable state machine has applied since the newest snapshot,
+    /// because they are not applied again. Called before the lanes start.
     public void countApplied(PersistedState found, EntrySizeTable sizes) {
         var metadata = found.snapshot();
         var covered = metadata == null ? 0 : metadata.last().index();
@@ -103,7 +103,7 @@ public final class SnapshotBuilder {
         bytes += entryBytes;
     }
 
-    /// A snapshot contains everything that was applied.
+    /// Resets the counts, because a snapshot covers everything that was applied.
     public void countAnew() {
         entries = 0;
         bytes = 0;
@@ -133,7 +133,9 @@ public final class SnapshotBuilder {
         var view = delta != null || hasNoViews ? delta : machine.view();
         if (view == null) {
             hasNoViews = true;
-            refuse(takeAsked(), new IllegalStateException("the state machine takes no snapshots"));
+            refuse(
+                    takeAsked(),
+                    new IllegalStateException("the state machine does not support snapshots"));
             return;
         }
         isBuilding = true;
@@ -177,7 +179,7 @@ public final class SnapshotBuilder {
         return dueAt;
     }
 
-    /// Must the apply lane begin a snapshot?
+    /// Whether the apply lane must start a snapshot.
     public boolean isWanted() {
         return isTime || !asked.isEmpty();
     }
@@ -200,18 +202,21 @@ public final class SnapshotBuilder {
             answer(frozen.callers(), metadata.last());
         } catch (IOException | RuntimeException e) {
             if (isStopping) {
-                LOG.info("dropped the snapshot up to entry {}: the member ends", metadata.last());
+                LOG.info(
+                        "aborted the snapshot up to entry {}: the member is stopping",
+                        metadata.last());
                 refuse(frozen.callers(), stopped());
             } else {
                 LOG.warn(
-                        "no snapshot up to entry {}: {}. The log keeps these entries",
+                        "could not take a snapshot up to entry {}: {}. The log retains"
+                                + " these entries",
                         metadata.last(),
                         e.getMessage(),
                         e);
                 refuse(frozen.callers(), e);
             }
         } catch (Error e) {
-            refuse(frozen.callers(), stopped()); // The member ends.
+            refuse(frozen.callers(), stopped()); // The member stops.
             throw e;
         } finally {
             isBuilding = false;
@@ -226,7 +231,7 @@ public final class SnapshotBuilder {
         callers.forEach(caller -> caller.completeExceptionally(reason));
     }
 
-    /// Stops the snapshot in progress with its next write. Can be called on any thread.
+    /// Aborts the snapshot in progress at its next write. Can be called on any thread.
     public void stop() {
         isStopping = true;
     }
@@ -235,7 +240,7 @@ public final class SnapshotBuilder {
         return isStopping;
     }
 
-    /// Releases views that were not written. Only call this when the lanes have ended.
+    /// Releases views that were not written. Only call this after the lanes have stopped.
     public void close() {
         isClosed = true;
         var frozen = next.getAndSet(null);

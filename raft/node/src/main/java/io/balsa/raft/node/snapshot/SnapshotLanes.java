@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// What a member does with snapshots: takes them on one lane, sends and receives them on another.
+/// A member's snapshot lanes: one takes snapshots, the other sends and receives them.
 public final class SnapshotLanes {
     private final SnapshotBuilder builder;
     private final @Nullable BackgroundMerge merge;
@@ -21,9 +21,9 @@ public final class SnapshotLanes {
     private final Runnable consider;
     private final Lane lane;
 
-    /// @param link the way to the others
-    /// @param report hears what the core must know
-    /// @param consider lets the apply lane look whether a snapshot is due
+    /// @param link the link to other members
+    /// @param report receives events for the core
+    /// @param consider makes the apply lane check whether a snapshot is due
     public SnapshotLanes(
             RaftSetup<?> setup,
             SnapshotBuilder builder,
@@ -51,25 +51,24 @@ public final class SnapshotLanes {
                         builder.store(), merger, setup.snapshots().merges(), environment);
     }
 
-    /// Those to other members and from them.
+    /// The lane that sends and receives snapshots.
     public SnapshotTransferLane traffic() {
         return traffic;
     }
 
-    /// Lets the time run after which a snapshot is due.
+    /// Starts the timer for periodic snapshots.
     public void begin() {
         lane.wake();
     }
 
-    /// Takes a snapshot now, as soon as none is being taken. Completes with the last entry that it
-    /// holds.
+    /// Takes a snapshot after any snapshot in progress. Completes with its last entry.
     public CompletableFuture<EntryId> take() {
         var answer = builder.ask();
         consider.run();
         return answer;
     }
 
-    /// More was applied, and the apply lane may have handed over a view of the state.
+    /// Called after a run of the apply lane, which may have supplied a view.
     public void onApplied() {
         if (builder.hasWork()) {
             lane.wake();
@@ -84,12 +83,12 @@ public final class SnapshotLanes {
         }
     }
 
-    /// Drops the snapshot that is being written, as soon as its view writes on.
+    /// Aborts the snapshot in progress at its next write.
     public void stop() {
         builder.stop();
     }
 
-    /// Ends both lanes. Only once the apply lane has ended.
+    /// Stops both lanes. Only call this after the apply lane has stopped.
     public void close() {
         lane.close();
         builder.close();

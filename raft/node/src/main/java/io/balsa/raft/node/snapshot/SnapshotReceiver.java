@@ -30,8 +30,8 @@ final class SnapshotReceiver {
     private final Consumer<Event> report;
     private @Nullable IncomingSnapshot incoming;
 
-    /// The latest term of a chunk. Leaders of earlier terms must not interrupt the transfer of the
-    /// present one.
+    /// The highest term of any chunk. Leaders of earlier terms must not interrupt the current
+    /// leader's transfer.
     private long term;
 
     SnapshotReceiver(SnapshotStore store, Transport.Link link, Consumer<Event> report) {
@@ -64,7 +64,7 @@ final class SnapshotReceiver {
         new InstallFailure(reason, chunk.id().after(), newestIndex())
                 .addTo(LOG.atWarn())
                 .log(
-                        "cannot receive the snapshot {} of member {}: {}",
+                        "cannot receive snapshot {} from member {}: {}",
                         chunk.id(),
                         from,
                         reason.getMessage());
@@ -86,7 +86,7 @@ final class SnapshotReceiver {
         }
         present.finish();
         drop();
-        LOG.info("received the snapshot {} of member {}", chunk.id(), from);
+        LOG.info("received snapshot {} from member {}", chunk.id(), from);
         answer(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
         report.accept(new Event.SnapshotReceived(from, chunk.term(), chunk.metadata()));
     }
@@ -108,7 +108,7 @@ final class SnapshotReceiver {
         return newest == null ? 0 : newest.last().index();
     }
 
-    /// Ends the transfer in progress. Its data stays for a later one.
+    /// Closes the transfer in progress. Its data is kept, so that it can be resumed.
     private void drop() {
         var ended = incoming;
         incoming = null;
@@ -117,11 +117,11 @@ final class SnapshotReceiver {
                 ended.close();
             }
         } catch (IOException e) {
-            LOG.warn("a snapshot that was coming in could not be closed: {}", e.getMessage());
+            LOG.warn("could not close an incoming snapshot: {}", e.getMessage());
         }
     }
 
-    /// Closes the file. Only call this when the lane has ended.
+    /// Closes the file. Only call this after the lane has stopped.
     void close() {
         drop();
     }

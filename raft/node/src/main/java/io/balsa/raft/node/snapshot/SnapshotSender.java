@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 /// Sends the newest snapshot to members that need it, a few at a time and within the rate limit.
 /// Runs on the transfer lane only.
 ///
-/// A member gets the same snapshot to its end, even if there is a newer one, unless it is silent
-/// for too long: a part of one snapshot is useless for another. The log after it stays meanwhile.
-/// Silent members are not counted, so they delay nobody.
+/// A transfer runs to completion even if a newer snapshot appears, unless the receiver is
+/// unresponsive for too long: part of one snapshot is useless for another. The log after it is
+/// retained meanwhile. Unresponsive members do not occupy a transfer slot, so they delay no others.
 final class SnapshotSender {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
@@ -38,14 +38,14 @@ final class SnapshotSender {
     private final SnapshotTransferLimits limits;
     private final Consumer<Event> report;
 
-    /// Includes those to silent members: at most one for each member.
+    /// At most one per member, including unresponsive ones.
     private final SortedMap<MemberId, OutgoingSnapshot> underWay = new TreeMap<>();
 
-    /// The members that wait for their turn, with the term of the leader that sends.
+    /// The members that wait for a transfer slot, with the sending leader's term.
     private final Map<MemberId, Long> waiting = new LinkedHashMap<>();
 
-    /// The members whose deltas are damaged here. The whole snapshot may be sound all the same: it
-    /// does not need deltas that were merged.
+    /// The members for which the local deltas turned out to be corrupt. The full snapshot may still
+    /// be intact, because it does not need deltas that were merged.
     private final Set<MemberId> withDamagedDeltas = new HashSet<>();
 
     private final RateLimiter rateLimiter;
@@ -86,8 +86,8 @@ final class SnapshotSender {
         }
     }
 
-    /// The log was purged up to `index`. A member that is getting an older snapshot would need a
-    /// newer one next, so it gets that instead.
+    /// The log was purged up to `index`. A member that is receiving an older snapshot would need a
+    /// newer one next, so its transfer restarts with that.
     void onPurged(long index) {
         for (var transfer : List.copyOf(underWay.values())) {
             if (transfer.lastIndex() < index) {
@@ -111,16 +111,19 @@ final class SnapshotSender {
                 }
             }
             case COMPLETE -> {
-                LOG.info("member {} has the snapshot {}", from, ack.id());
+                LOG.info("member {} has snapshot {}", from, ack.id());
                 withDamagedDeltas.remove(from);
                 end(transfer);
             }
-            case REJECTED -> fail(transfer, "it has no space for it, or accepts no snapshots");
+            case REJECTED ->
+                    fail(
+                            transfer,
+                            "the receiver is out of disk space or does not accept snapshots");
         }
     }
 
-    /// Sends only the deltas that the receiver lacks instead, if there are such, and they are
-    /// smaller than the rest of the whole.
+    /// Switches to sending only the deltas that the receiver lacks, if they exist and are smaller
+    /// than the rest of the full snapshot.
     private boolean sendDeltas(OutgoingSnapshot whole, SnapshotAck ack) {
         if (withDamagedDeltas.contains(whole.to())) {
             return false;
@@ -140,7 +143,7 @@ final class SnapshotSender {
                     whole.to(), new OutgoingSnapshot(whole.to(), whole.term(), deltas, limits));
             return true;
         } catch (IOException e) {
-            LOG.warn("deltas cannot be sent to member {}: {}", whole.to(), e.getMessage());
+            LOG.warn("cannot send deltas to member {}: {}", whole.to(), e.getMessage());
             return false;
         }
     }
@@ -162,9 +165,11 @@ final class SnapshotSender {
         for (var transfer : new ArrayList<>(underWay.values())) {
             var wasSilent = transfer.isSilent();
             if (!transfer.mend(now)) {
-                fail(transfer, "it does not answer");
+                fail(transfer, "the receiver is not responding");
             } else if (transfer.isSilent() && !wasSilent) {
-                LOG.info("member {} does not answer: its snapshot continues later", transfer.to());
+                LOG.info(
+                        "member {} is not responding: its snapshot transfer will resume" + " later",
+                        transfer.to());
             }
         }
     }
@@ -193,10 +198,10 @@ final class SnapshotSender {
                 report.accept(new Event.SnapshotFailed(to));
                 return;
             }
-            LOG.info("sending the snapshot {} to member {}", file.id(), to);
+            LOG.info("sending snapshot {} to member {}", file.id(), to);
             underWay.put(to, new OutgoingSnapshot(to, term, file, limits));
         } catch (IOException e) {
-            LOG.error("the newest snapshot cannot be sent to member {}: {}", to, e.getMessage());
+            LOG.error("cannot send the newest snapshot to member {}: {}", to, e.getMessage());
             report.accept(new Event.SnapshotFailed(to));
         }
     }
@@ -227,7 +232,7 @@ final class SnapshotSender {
         try {
             transfer.close();
         } catch (IOException e) {
-            LOG.warn("a snapshot could not be closed: {}", e.getMessage());
+            LOG.warn("could not close a snapshot: {}", e.getMessage());
         }
     }
 
@@ -237,7 +242,7 @@ final class SnapshotSender {
         progress = shown;
     }
 
-    /// Closes all files. Only call this when the lane has ended.
+    /// Closes all files. Only call this after the lane has stopped.
     void close() {
         List.copyOf(underWay.values()).forEach(this::end);
     }

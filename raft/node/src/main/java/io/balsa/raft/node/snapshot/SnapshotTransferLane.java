@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 
 /// The transfer lane. It sends and receives snapshots, so that the other lanes stay fast.
 public final class SnapshotTransferLane {
-    /// Chunks that wait for the disk take at most this many windows. More are dropped, and sent
-    /// again.
+    /// At most this many windows of chunks may wait for the disk. Further chunks are dropped and
+    /// retransmitted.
     private static final int WINDOWS_MAX = 4;
 
     private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
@@ -62,7 +62,7 @@ public final class SnapshotTransferLane {
         add(() -> sender.onPurged(index));
     }
 
-    /// A message about snapshots has arrived. On the transport's threads.
+    /// Handles a snapshot message. Called on transport threads.
     public void hear(MemberId from, PeerMessage message) {
         if (message instanceof SnapshotChunk chunk) {
             onChunk(from, chunk);
@@ -75,7 +75,7 @@ public final class SnapshotTransferLane {
         add(() -> sender.onAck(from, ack, runtime.now()));
     }
 
-    /// Receives a chunk, to be written soon. Dropped if too many are waiting.
+    /// Queues a chunk for writing, or drops it if the queue is full.
     private void onChunk(MemberId from, SnapshotChunk chunk) {
         var bytes = NodeLimits.ENTRY_BYTES + chunk.content().remaining();
         if (waitingBytes.addAndGet(bytes) > waitingBytesMax) {
@@ -110,7 +110,7 @@ public final class SnapshotTransferLane {
             lane.wakeAt(hasFailed ? Long.MAX_VALUE : sender.run(runtime.now()));
         } catch (RuntimeException | Error e) {
             hasFailed = true;
-            throw e; // Which ends the member.
+            throw e; // Stops the member.
         }
     }
 

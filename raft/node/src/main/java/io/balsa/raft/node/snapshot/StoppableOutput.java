@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 
-/// The stream of a snapshot that is being written. Fails when the member ends.
+/// The stream of a snapshot that is being written. Fails when the member stops.
 final class StoppableOutput extends FilterOutputStream {
     private final BooleanSupplier isStopping;
 
@@ -16,7 +16,7 @@ final class StoppableOutput extends FilterOutputStream {
 
     void checkNotStopping() throws IOException {
         if (isStopping.getAsBoolean()) {
-            throw new IOException("the member ends");
+            throw new IOException("the member is stopping");
         }
     }
 
