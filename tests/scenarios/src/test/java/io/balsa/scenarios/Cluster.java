@@ -1,192 +1,266 @@
 package io.balsa.scenarios;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static java.util.stream.Collectors.toCollection;
 
 import com.google.protobuf.ByteString;
 
 import io.balsa.scenarios.MemberHttpClient.State;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.RangeRequest;
+import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Pattern;
 
-/// Three members as three processes, with clients that find the leader.
-public final class Cluster implements AutoCloseable {
-    private static final int MEMBERS = 3;
-    private static final long CALL_SECONDS_MAX = 30;
+/// The fixture of all scenarios: a cluster of real member processes that lasts for one test.
+///
+///     @RegisterExtension private final Cluster cluster = new Cluster();
+///
+///     cluster.start(3, member -> member.set("raft.transport", "tcp"));
+///     cluster.awaitLeader().kill();
+///
+/// After the test, all members are killed. If it failed, the end of each log is printed and the
+/// directory is kept. Members inherit the environment, such as `BALSA_STORAGE_LOG=rocksdb`.
+public final class Cluster implements BeforeEachCallback, AfterEachCallback {
+    private static final long CALL_TIMEOUT_SECONDS = 30;
+    private static final int LOG_LINES_ON_FAILURE = 60;
 
-    private final ClusterLayout layout;
-    private final List<MemberProcess> members = new ArrayList<>();
+    private final Map<Integer, MemberProcess> members = new ConcurrentSkipListMap<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final HttpClient http = MemberHttpClient.newClient();
-    private boolean isKept;
+    private @Nullable Path directory;
 
-    /// Starts all members.
-    ///
-    /// @param transport the protocol between members
-    /// @param told additional configuration of each member
-    Cluster(String transport, Told told) throws IOException {
-        this(transport, told, MemberCommand.words());
+    /// Configures a member before its first start.
+    public interface Setup {
+        void configure(MemberProcess member) throws IOException;
     }
 
-    /// Starts all members with the given command `balsa`.
-    public Cluster(String transport, Told told, List<String> balsa) throws IOException {
-        layout = ClusterLayout.create(MEMBERS, transport);
-        for (var id = 1; id <= MEMBERS; id++) {
-            members.add(layout.member(id, told.more(id, layout.home(id)), balsa));
+    /// Starts the initial members, with ids from 1. Member 1 bootstraps the cluster.
+    public void start(int size, Setup setup) throws IOException {
+        var initial = new ArrayList<MemberProcess>();
+        for (var id = 1; id <= size; id++) {
+            initial.add(add(id).set("cluster.bootstrap", id == 1));
         }
-        for (var member : members) {
-            member.start();
+        for (var member : initial) {
+            setup.configure(member.set("cluster.expected_voters", size));
+        }
+        for (var member : initial) {
+            member.usePeers(initial).start();
         }
     }
 
-    /// Additional configuration of a member.
-    public interface Told {
-        /// In TOML, appended to its file.
-        ///
-        /// @param id of the member
-        /// @param home the folder of its files, to which more can be added
-        String more(int id, Path home) throws IOException;
+    /// Adds a member with free ports and an empty directory, without starting it.
+    public MemberProcess add(int id) throws IOException {
+        var home = Files.createDirectory(directory().resolve("member-" + id));
+        var member = new MemberProcess(id, home, http);
+        members.put(id, member);
+        return member.set("cluster.name", "scenario").set("raft.check_contracts", true);
     }
 
-    /// The folder of a member's files.
-    Path home(long id) {
-        return layout.home(id);
+    /// A temporary directory, which also contains the members' directories.
+    public Path directory() {
+        return Objects.requireNonNull(directory, "the cluster exists only during a test");
     }
 
-    /// @param id from 1
-    MemberProcess member(long id) {
-        return members.get((int) id - 1);
+    public MemberProcess member(int id) {
+        return Objects.requireNonNull(members.get(id), () -> "no member " + id);
     }
 
+    /// All members by id, including stopped ones.
     public List<MemberProcess> members() {
-        return List.copyOf(members);
+        return List.copyOf(members.values());
     }
 
-    Optional<State> state(long id) throws InterruptedException {
-        return http(id).state();
+    /// The members that are neither stopped nor paused.
+    public List<MemberProcess> running() {
+        return members().stream().filter(it -> it.isStarted() && !it.isPaused()).toList();
     }
 
-    /// The same, as soon as the member answers.
-    State awaitState(long id) throws Exception {
-        return Polling.until("the state of member " + id, () -> state(id));
+    /// The running members except one.
+    public List<MemberProcess> without(MemberProcess excluded) {
+        return running().stream().filter(member -> member.id() != excluded.id()).toList();
     }
 
-    /// An HTTP client of one member.
-    MemberHttpClient http(long id) {
-        return new MemberHttpClient(http, member(id).clientPort());
+    /// Fails if a member has exited unexpectedly.
+    public void requireRunning() {
+        members.values().forEach(MemberProcess::requireRunning);
     }
 
-    /// Waits until one of `among` leads and the others of them agree.
-    ///
-    /// @return its id
-    public long awaitLeader(List<MemberProcess> among) throws Exception {
-        return Polling.until("members agree on a leader", () -> agreedLeader(among));
+    /// Polls a condition. Fails immediately if a member exits in the meantime.
+    public void await(String what, Callable<Boolean> condition) throws Exception {
+        Polling.untilTrue(
+                what,
+                () -> {
+                    requireRunning();
+                    return condition.call();
+                });
     }
 
-    private Optional<Long> agreedLeader(List<MemberProcess> among) throws InterruptedException {
+    /// Waits until the member's log matches a regular expression.
+    public void awaitLog(MemberProcess member, String regex) throws Exception {
+        var pattern = Pattern.compile(regex);
+        await(
+                "member %d logs '%s'".formatted(member.id(), regex),
+                () -> pattern.matcher(member.log()).find());
+    }
+
+    /// Waits until `GET path` has this status and a body that matches a regular expression.
+    public void awaitResponse(MemberProcess member, String path, int status, String regex)
+            throws Exception {
+        await(
+                "GET %s on member %d returns %d '%s'".formatted(path, member.id(), status, regex),
+                () -> member.http().get(path).matches(status, regex));
+    }
+
+    /// Waits until a linearizable read on the member returns this value.
+    public void awaitValue(MemberProcess member, String key, String value) throws Exception {
+        await(
+                "member %d reads %s=%s".formatted(member.id(), key, value),
+                () -> member.http().value(key).equals(Optional.of(value)));
+    }
+
+    /// Retries a put until the member acknowledges it.
+    public void put(MemberProcess member, String key, String value) throws Exception {
+        await(
+                "member %d acknowledges %s".formatted(member.id(), key),
+                () -> member.http().put(key, value));
+    }
+
+    /// Retries an idempotent write until the member acknowledges it.
+    void write(MemberProcess member, String key, String value, long serial) throws Exception {
+        await(
+                "member %d acknowledges %s".formatted(member.id(), key),
+                () -> member.http().write(key, value, serial));
+    }
+
+    public State awaitState(MemberProcess member) throws Exception {
+        return Polling.until("the state of member " + member.id(), () -> member.http().state());
+    }
+
+    /// Waits until all running members follow one of them in the same term, and returns it.
+    public MemberProcess awaitLeader() throws Exception {
+        return awaitLeader(running());
+    }
+
+    /// Waits until these members follow one of them in the same term, and returns it.
+    public MemberProcess awaitLeader(List<MemberProcess> among) throws Exception {
+        return Polling.until("the members agree on a leader", () -> agreedLeader(among));
+    }
+
+    private Optional<MemberProcess> agreedLeader(List<MemberProcess> among)
+            throws InterruptedException {
         var leaders = new TreeSet<Long>();
         var terms = new TreeSet<Long>();
         for (var member : among) {
             member.requireRunning();
-            var state = state(member.id());
+            var state = member.http().state();
             leaders.add(state.map(State::leader).orElse(0L));
             terms.add(state.map(State::term).orElse(0L));
         }
-        var isAgreed = leaders.size() == 1 && terms.size() == 1;
-        var leader = leaders.first();
-        var isAmong = among.stream().anyMatch(member -> member.id() == leader);
-        return isAgreed && isAmong ? Optional.of(leader) : Optional.empty();
+        return leaders.size() == 1 && terms.size() == 1
+                ? among.stream().filter(member -> leaders.contains((long) member.id())).findAny()
+                : Optional.empty();
     }
 
-    /// Writes through one member, and repeats that until the write is acknowledged.
-    void write(long id, String key, String value, long serial) throws Exception {
-        Polling.untilTrue(
-                "member %d acknowledges %s".formatted(id, key),
-                () -> tryWrite(id, key, value, serial));
-    }
-
-    /// Writes once. Returns whether the write was acknowledged.
-    boolean tryWrite(long id, String key, String value, long serial) throws InterruptedException {
-        return http(id).write(key, value, serial);
-    }
-
-    /// Waits until every member has applied exactly `pairs`.
-    void awaitEverywhere(Map<String, String> pairs) throws Exception {
-        for (var member : members) {
-            Polling.untilTrue(
-                    "member %d has %d pairs".formatted(member.id(), pairs.size()),
-                    () -> state(member.id()).map(state -> state.kv().equals(pairs)).orElse(false));
+    /// Waits until every member has applied exactly these key-values.
+    void awaitEverywhere(Map<String, String> expected) throws Exception {
+        for (var member : members()) {
+            await(
+                    "member %d has %d keys".formatted(member.id(), expected.size()),
+                    () -> member.http().state().map(State::kv).equals(Optional.of(expected)));
         }
     }
 
-    /// All pairs, read linearizably through one member, over gRPC.
-    Map<String, String> linearizablePairs(long id) throws InterruptedException {
+    /// Reads all key-values linearizably through one member, over gRPC.
+    Map<String, String> readAll(MemberProcess member) {
         var zero = ByteString.copyFrom(new byte[1]);
-        var channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", member(id).clientPort())
-                        .usePlaintext()
-                        .build();
-        try {
-            var pairs = new TreeMap<String, String>();
-            var all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
-            KVGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_SECONDS_MAX, SECONDS)
-                    .range(all)
-                    .getKvsList()
-                    .forEach(pair ->
-                            pairs.put(
-                                    pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8()));
-            return pairs;
-        } finally {
-            channel.shutdownNow().awaitTermination(CALL_SECONDS_MAX, SECONDS);
+        var response =
+                KVGrpc.newBlockingStub(connect(member))
+                        .withDeadlineAfter(CALL_TIMEOUT_SECONDS, SECONDS)
+                        .range(RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build());
+        var values = new TreeMap<String, String>();
+        for (var kv : response.getKvsList()) {
+            values.put(kv.getKey().toStringUtf8(), kv.getValue().toStringUtf8());
         }
+        return values;
     }
 
-    /// The members except one.
-    List<MemberProcess> without(long id) {
-        return members.stream()
-                .filter(member -> member.id() != id)
-                .collect(toCollection(ArrayList::new));
+    /// Opens a plaintext gRPC channel to a member.
+    public ManagedChannel connect(MemberProcess member) {
+        var channel = NettyChannelBuilder.forTarget(member.clientAddress()).usePlaintext().build();
+        closeAfterTest(channel::shutdownNow);
+        return channel;
     }
 
-    /// Keeps the data and logs of the members after [#close], and returns their directory.
-    public Path keep() {
-        isKept = true;
-        return layout.folder();
+    /// Repeats a step in a background thread, at most until the end of the test.
+    public BackgroundLoop repeat(BackgroundLoop.Step step) {
+        var loop = new BackgroundLoop(step);
+        closeAfterTest(loop::cancel);
+        return loop;
     }
 
-    /// The logs of all members. Also keeps their folder.
-    String logs() throws IOException {
-        var logs = new StringBuilder("kept in %s%n".formatted(keep()));
-        for (var member : members) {
-            logs.append("--- member %d%n%s".formatted(member.id(), member.log()));
-        }
-        return logs.toString();
+    /// Registers a resource to close after the members were killed, in reverse order.
+    public void closeAfterTest(AutoCloseable resource) {
+        resources.push(resource);
     }
 
-    /// Kills all running members.
     @Override
-    public void close() throws IOException {
-        members.forEach(MemberProcess::close);
-        http.shutdownNow();
-        http.close();
-        if (!isKept) {
-            try (var paths = Files.walk(layout.folder())) {
-                for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
+    public void beforeEach(ExtensionContext context) throws IOException {
+        directory = Files.createTempDirectory("balsa-scenario-");
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        members.values().forEach(member -> resources.push(member::kill));
+        resources.addLast(http::shutdownNow);
+        assertAll(resources.stream().map(resource -> resource::close));
+        var hasFailed =
+                context.getExecutionException()
+                        .filter(thrown -> !(thrown instanceof TestAbortedException))
+                        .isPresent();
+        if (hasFailed) {
+            printLogs();
+        } else {
+            deleteDirectory();
+        }
+    }
+
+    private void printLogs() {
+        System.out.println("Data and logs are kept in " + directory());
+        for (var member : members()) {
+            System.out.println("--- member " + member.id());
+            System.out.println(member.logTail(LOG_LINES_ON_FAILURE));
+        }
+    }
+
+    private void deleteDirectory() throws IOException {
+        try (var paths = Files.walk(directory())) {
+            for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
             }
         }
     }

@@ -2,10 +2,12 @@ package io.balsa.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,26 +15,29 @@ import java.util.List;
 /// Checks three members over HTTP, as the tests of the OpenRaft + SurrealKV store do: elections at
 /// `GET /status`, and writes at `/kv/{key}`.
 ///
-/// `-Dgroups=cluster` runs only these tests, `-DexcludedGroups=cluster` all others. That store
-/// allows 12 s for each; here they may take longer on a busy machine. The members also use HTTP
-/// between each other, so that every build tests that.
+/// `-Dgroups=cluster` runs only these tests. That store allows 12 s for each; here they may take
+/// longer on a busy machine. The members use the HTTP peer transport, so every build covers it.
 @Tag("cluster")
 class ClusterObservabilityTest {
-    /// The number of equal results in a row: as long as the three of that store, which are 200 ms
-    /// apart.
-    private static final int LOOKS = 12;
+    /// Consecutive equal results. They span as long as that store's three polls, 200 ms apart.
+    private static final int STABLE_POLLS = 12;
 
-    @RegisterExtension private final ClusterFixture fixture = new ClusterFixture("http");
+    @RegisterExtension private final Cluster cluster = new Cluster();
+
+    @BeforeEach
+    void startCluster() throws IOException {
+        cluster.start(3, member -> member.set("raft.transport", "http"));
+    }
 
     @Test
-    void threeMembersShowOneLeaderAndItStays() throws Exception {
-        var cluster = fixture.cluster();
+    void threeMembersReportOneStableLeader() throws Exception {
+
         var seen = new ArrayList<List<String>>();
 
         Polling.untilTrue(
-                "exactly one leads, in %d looks one after the other".formatted(LOOKS),
+                "the same single leader in %d consecutive polls".formatted(STABLE_POLLS),
                 () -> {
-                    var roles = roles(cluster);
+                    var roles = roles();
                     if (Collections.frequency(roles, "Leader") != 1
                             || Collections.frequency(roles, "Follower") != 2
                             || (!seen.isEmpty() && !seen.getLast().equals(roles))) {
@@ -40,31 +45,31 @@ class ClusterObservabilityTest {
                     } else {
                         seen.add(roles);
                     }
-                    return seen.size() == LOOKS;
+                    return seen.size() == STABLE_POLLS;
                 });
     }
 
     @Test
-    void whatTheLeaderTookIsSeenOnAllThree() throws Exception {
-        var cluster = fixture.cluster();
-        var leader = cluster.awaitLeader(cluster.members());
+    void aWriteToTheLeaderIsVisibleOnAllMembers() throws Exception {
 
-        Polling.untilTrue("a write", () -> cluster.http(leader).put("visible", "everywhere"));
+        var leader = cluster.awaitLeader();
+
+        cluster.put(leader, "visible", "everywhere");
 
         for (var member : cluster.members()) {
             assertThat(
                             Polling.until(
-                                    "member %d shows it".formatted(member.id()),
-                                    () -> cluster.http(member.id()).localValue("visible")))
+                                    "member %d applies the write".formatted(member.id()),
+                                    () -> member.http().localValue("visible")))
                     .isEqualTo("everywhere");
         }
     }
 
-    private static List<String> roles(Cluster cluster) throws InterruptedException {
+    private List<String> roles() throws InterruptedException {
         var roles = new ArrayList<String>();
         for (var member : cluster.members()) {
             member.requireRunning();
-            roles.add(cluster.http(member.id()).role().orElse("(no answer)"));
+            roles.add(member.http().role().orElse("(no response)"));
         }
         return roles;
     }

@@ -2,6 +2,7 @@ package io.balsa.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
 
 import io.balsa.cli.Main;
 
@@ -17,6 +18,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
 /// A build has it in jars. Then one start is a trial, and what it loaded and linked is kept for the
 /// others (JEP 514), which take half of its processor time: these tests start some eighty members.
 public final class MemberCommand {
+    private static final Path LAUNCHER = Path.of("../../deploy/launcher/balsa");
     private static final Pattern CLIENT_ADDRESS = Pattern.compile("clients at ([0-9.:]+)");
 
     /// Without its end the others merely start more slowly.
@@ -57,6 +62,31 @@ public final class MemberCommand {
         var words = words().stream().map("'%s'"::formatted).collect(Collectors.joining(" "));
         Files.writeString(file, "#!/bin/sh\n%sexec %s \"$@\"\n".formatted(first, words));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /// Installs the real launcher over the classes of this build, so that members run with the JVM
+    /// options of production, and returns its command.
+    ///
+    /// @param javaOptions the value of `BALSA_JAVA_OPTS`
+    public static List<String> installLauncher(Path home, String javaOptions) throws IOException {
+        var launcher = Files.createDirectories(home.resolve("bin")).resolve("balsa");
+        Files.copy(LAUNCHER, launcher);
+        var classPath =
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                        .filter(entry -> !entry.isEmpty())
+                        .map(entry -> Path.of(entry).toUri().toString())
+                        .collect(joining(" "));
+        var manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+        var jar = Files.createDirectories(home.resolve("lib")).resolve("class-path.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "BALSA_JAVA_OPTS=" + javaOptions,
+                "sh",
+                launcher.toString());
     }
 
     private static List<String> command() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,85 +18,134 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/// An HTTP client of one member.
-final class MemberHttpClient {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int OK = 200;
+/// An HTTP client for one member. It neither retries nor fails over.
+public final class MemberHttpClient {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client;
-    private final URI base;
+    private final String address;
+    private final Duration timeout;
+
+    /// @param status 0 if the connection failed or the request timed out
+    public record Response(int status, String body) {
+        public boolean isOk() {
+            return status == 200;
+        }
+
+        public boolean matches(int expectedStatus, String regex) {
+            return status == expectedStatus && Pattern.compile(regex).matcher(body).find();
+        }
+
+        /// The body of a successful response; empty for any other.
+        public Optional<JsonNode> json() {
+            try {
+                return isOk() ? Optional.of(JSON.readTree(body)) : Optional.empty();
+            } catch (IOException malformed) {
+                throw new UncheckedIOException(malformed);
+            }
+        }
+    }
+
+    /// The response of `GET /state`.
+    ///
+    /// @param kv the key-values that the member has applied
+    public record State(
+            String role, long leader, long term, String voters, Map<String, String> kv) {}
 
     MemberHttpClient(HttpClient client, int port) {
+        this(client, "127.0.0.1:" + port);
+    }
+
+    MemberHttpClient(HttpClient client, String address) {
+        this(client, address, TIMEOUT);
+    }
+
+    private MemberHttpClient(HttpClient client, String address, Duration timeout) {
         this.client = client;
-        this.base = URI.create("http://127.0.0.1:%d".formatted(port));
+        this.address = address;
+        this.timeout = timeout;
     }
 
     static HttpClient newClient() {
-        return HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(PATIENCE).build();
+        return HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(TIMEOUT).build();
     }
 
-    /// The state of a member at `GET /state`.
-    ///
-    /// @param kv the pairs that it has applied
-    record State(String role, long leader, long term, String voters, Map<String, String> kv) {
-        boolean isLeader() {
-            return role.equals("Leader");
-        }
+    public static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
-    /// Empty when the member does not answer.
-    Optional<State> state() throws InterruptedException {
-        return answer(HttpRequest.newBuilder(base.resolve("/state"))).map(MemberHttpClient::state);
+    public MemberHttpClient withTimeout(Duration requestTimeout) {
+        return new MemberHttpClient(client, address, requestTimeout);
     }
 
-    /// Writes. Returns whether the write was acknowledged; otherwise it may still have happened.
+    public Response get(String path) throws InterruptedException {
+        return send(request(path));
+    }
+
+    public Response post(String path, String body) throws InterruptedException {
+        return send(request(path).POST(BodyPublishers.ofString(body)));
+    }
+
+    /// Empty if the member does not respond.
+    public Optional<State> state() throws InterruptedException {
+        return get("/state").json().map(MemberHttpClient::parseState);
+    }
+
+    /// The role in `GET /status`; empty if the member does not respond.
+    public Optional<String> role() throws InterruptedException {
+        return get("/status").json().map(status -> status.get("role").asText());
+    }
+
+    /// Sends `POST /kv/{key}`, and returns whether it was acknowledged.
+    public boolean put(String key, String value) throws InterruptedException {
+        return post("/kv/" + key, value).matches(200, "updated successfully");
+    }
+
+    /// Sends an idempotent write, and returns whether it was acknowledged. If it was not, it may
+    /// still have been applied.
     boolean write(String key, String value, long serial) throws InterruptedException {
         var body = JSON.createObjectNode().put("key", key).put("value", value);
-        var request =
-                HttpRequest.newBuilder(base.resolve("/kv/write"))
-                        .POST(BodyPublishers.ofString(body.put("serial", serial).toString()));
-        return answer(request).map(answer -> answer.has("Ok")).orElse(false);
+        var response = post("/kv/write", body.put("serial", serial).toString());
+        return response.json().map(result -> result.has("Ok")).orElse(false);
     }
 
-    /// The role of the member at `GET /status`; empty when it does not answer.
-    Optional<String> role() throws InterruptedException {
-        return answer(HttpRequest.newBuilder(base.resolve("/status")))
-                .map(answer -> answer.get("role").asText());
+    /// A linearizable read; empty if it fails or the key does not exist.
+    public Optional<String> value(String key) throws InterruptedException {
+        return parseValue(get("/kv/" + key));
     }
 
-    /// Writes at `POST /kv/{key}`, and returns whether the write was acknowledged.
-    boolean put(String key, String value) throws InterruptedException {
-        return answer(
-                        HttpRequest.newBuilder(base.resolve("/kv/" + key))
-                                .POST(BodyPublishers.ofString(value)))
-                .isPresent();
-    }
-
-    /// The value that the member has applied, at `GET /kv/{key}`; empty when there is none yet.
+    /// The value that this member has applied; empty if it has none yet.
     Optional<String> localValue(String key) throws InterruptedException {
-        return answer(HttpRequest.newBuilder(base.resolve("/kv/" + key + "?consistency=local")))
-                .map(answer -> answer.get("value").asText())
-                .map(value -> new String(Base64.getDecoder().decode(value), UTF_8));
+        return parseValue(get("/kv/" + key + "?consistency=local"));
     }
 
-    private Optional<JsonNode> answer(HttpRequest.Builder request) throws InterruptedException {
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(timeout);
+    }
+
+    private Response send(HttpRequest.Builder request) throws InterruptedException {
         try {
-            var answer = client.send(request.timeout(PATIENCE).build(), BodyHandlers.ofString());
-            return answer.statusCode() == OK
-                    ? Optional.of(JSON.readTree(answer.body()))
-                    : Optional.empty();
-        } catch (IOException _) {
-            return Optional.empty();
+            var response = client.send(request.build(), BodyHandlers.ofString());
+            return new Response(response.statusCode(), response.body());
+        } catch (IOException failure) {
+            return new Response(0, failure.toString());
         }
     }
 
-    private static State state(JsonNode json) {
+    private static Optional<String> parseValue(Response response) {
+        return response.json()
+                .map(json -> Base64.getDecoder().decode(json.get("value").asText()))
+                .map(value -> new String(value, UTF_8));
+    }
+
+    private static State parseState(JsonNode json) {
         var kv = new TreeMap<String, String>();
-        json.get("kv")
-                .properties()
-                .forEach(pair -> kv.put(pair.getKey(), pair.getValue().asText()));
+        for (var entry : json.get("kv").properties()) {
+            kv.put(entry.getKey(), entry.getValue().asText());
+        }
         return new State(
                 json.get("role").asText(),
                 json.path("current_leader").asLong(),

@@ -2,147 +2,247 @@ package io.balsa.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.testkit.network.FreePorts;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
-/// One member as a process that can be killed, paused and restarted with the same data.
-public final class MemberProcess implements AutoCloseable {
-    private static final long END_SECONDS_MAX = 60;
-    private static final int LAST_LINES = 3;
+/// One member of a [Cluster]: a process that can be killed, paused, reconfigured and restarted on
+/// the same data. Configuration changes take effect at the next start.
+///
+/// [#start], [#kill], [#pause] and [#resume] do nothing if the member is not in a state that they
+/// apply to, so that faults can overlap.
+public final class MemberProcess {
+    private static final long EXIT_TIMEOUT_SECONDS = 90;
+    private static final int ERROR_LINES = 3;
 
     private final int id;
-    private final int clientPort;
-    private final Path folder;
-    private final List<String> balsa;
-    private @Nullable Process process;
+    private final Path home;
+    private final HttpClient http;
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private List<String> command = MemberCommand.words();
+    private String host = "127.0.0.1";
+    private int clientPort = FreePorts.one();
+    private int peerPort = FreePorts.one();
 
-    /// @param folder contains `balsa.toml`; the log is written next to it
-    /// @param balsa the command `balsa`, without arguments
-    public MemberProcess(int id, int clientPort, Path folder, List<String> balsa) {
+    /// Null until the test starts the member, and after the test has stopped it.
+    private volatile @Nullable Process process;
+
+    private boolean isPaused;
+
+    MemberProcess(int id, Path home, HttpClient http) {
         this.id = id;
-        this.clientPort = clientPort;
-        this.folder = folder;
-        this.balsa = balsa;
+        this.home = home;
+        this.http = http;
+        set("node.node_id", id);
+        set("node.data_dir", dataDirectory());
+    }
+
+    /// Formats peer addresses as `1=host:port,2=host:port`.
+    public static String peerList(List<MemberProcess> members) {
+        return members.stream().map(it -> it.id + "=" + it.peerAddress()).collect(joining(","));
     }
 
     public int id() {
         return id;
     }
 
+    /// The directory for the member's log, its data directory and any other files.
+    public Path home() {
+        return home;
+    }
+
+    public Path dataDirectory() {
+        return home.resolve("data");
+    }
+
+    /// The working directory, to which the member must not write.
+    Path workingDirectory() {
+        return home.resolve("cwd");
+    }
+
     public int clientPort() {
         return clientPort;
     }
 
-    /// Starts the process. Its log is appended to that of the last run. Its input is a pipe from
-    /// this process, so that it ends when this process ends.
+    public int peerPort() {
+        return peerPort;
+    }
+
+    public String clientAddress() {
+        return host + ":" + clientPort;
+    }
+
+    public String peerAddress() {
+        return host + ":" + peerPort;
+    }
+
+    public MemberHttpClient http() {
+        return new MemberHttpClient(http, clientAddress());
+    }
+
+    /// Sets a configuration key, as `--set` does.
+    public MemberProcess set(String key, Object value) {
+        settings.put(key, value.toString());
+        return this;
+    }
+
+    /// Sets `cluster.peers` to these members, except for this one.
+    public MemberProcess usePeers(List<MemberProcess> members) {
+        var peers = members.stream().filter(member -> member.id != id).toList();
+        return peers.isEmpty() ? this : set("cluster.peers", peerList(peers));
+    }
+
+    /// @param command the `balsa` command without arguments; by default [MemberCommand#words]
+    public MemberProcess useCommand(List<String> command) {
+        this.command = command;
+        return this;
+    }
+
+    public MemberProcess useHost(String host) {
+        this.host = host;
+        return this;
+    }
+
+    public MemberProcess useClientPort(int port) {
+        clientPort = port;
+        return this;
+    }
+
+    public MemberProcess usePeerPort(int port) {
+        peerPort = port;
+        return this;
+    }
+
+    /// Runs `balsa serve`. The member exits with this JVM, which holds its standard input.
     public void start() throws IOException {
-        var command = new ArrayList<>(balsa);
-        command.addAll(
-                List.of(
-                        "serve",
-                        "--config",
-                        folder.resolve("balsa.toml").toString(),
-                        "--exit-on-stdin-eof"));
-        process =
-                new ProcessBuilder(command)
-                        .directory(Files.createDirectories(workingFolder()).toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(Redirect.appendTo(logFile()))
-                        .start();
+        var serve = new ArrayList<>(command);
+        serve.addAll(List.of("serve", "--exit-on-stdin-eof"));
+        serve.add("--set=node.listen_addr=" + peerAddress());
+        serve.add("--set=http.listen_addr=" + clientAddress());
+        settings.forEach((key, value) -> serve.add("--set=%s=%s".formatted(key, value)));
+        start(serve);
     }
 
-    /// Kills the process (SIGKILL), and waits until it has ended.
-    public void kill() throws InterruptedException {
-        running().destroyForcibly();
-        awaitEnd();
-    }
-
-    /// Asks the process to end (SIGTERM), and returns its exit code.
-    public int terminate() throws InterruptedException {
-        running().destroy();
-        return awaitEnd();
-    }
-
-    /// Pauses the process (SIGSTOP). Its connections stay open.
-    public void pause() throws IOException, InterruptedException {
-        signal("STOP");
-    }
-
-    /// Continues the process (SIGCONT).
-    public void resume() throws IOException, InterruptedException {
-        signal("CONT");
-    }
-
-    /// The working folder, in which it should not write anything.
-    Path workingFolder() {
-        return folder.resolve("somewhere");
-    }
-
-    /// The log of all its runs.
-    public String log() throws IOException {
-        return Files.exists(logFile().toPath())
-                ? Files.readString(logFile().toPath(), UTF_8)
-                : "(no log)";
-    }
-
-    /// Kills the process if it runs.
-    @Override
-    public void close() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
-    }
-
-    /// Fails if the process has ended by itself.
-    public void requireRunning() {
-        if (!running().isAlive()) {
-            throw new AssertionError(
-                    "member %d has ended with %d; its last words: %s"
-                            .formatted(id, running().exitValue(), lastWords()));
-        }
-    }
-
-    private String lastWords() {
-        try {
-            var lines = log().lines().filter(line -> !line.strip().startsWith("at ")).toList();
-            return String.join(
-                    " ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
-        } catch (IOException unreadable) {
-            return "(%s)".formatted(unreadable.getMessage());
-        }
-    }
-
-    private void signal(String name) throws IOException, InterruptedException {
-        var pid = Long.toString(running().pid());
-        var exitCode = new ProcessBuilder("kill", "-" + name, pid).start().waitFor();
-        if (exitCode != 0) {
-            throw new IOException("kill -%s %s ended with %d".formatted(name, pid, exitCode));
-        }
-    }
-
-    private int awaitEnd() throws InterruptedException {
-        if (!running().waitFor(END_SECONDS_MAX, SECONDS)) {
-            throw new AssertionError("member %d does not end".formatted(id));
-        }
-        return running().exitValue();
-    }
-
-    private Process running() {
+    /// Runs any command as this member. Its output is appended to the log.
+    public void start(List<String> commandLine) throws IOException {
         if (process == null) {
-            throw new IllegalStateException("member %d was never started".formatted(id));
+            process =
+                    new ProcessBuilder(commandLine)
+                            .directory(Files.createDirectories(workingDirectory()).toFile())
+                            .redirectErrorStream(true)
+                            .redirectOutput(Redirect.appendTo(logFile().toFile()))
+                            .start();
         }
-        return process;
     }
 
-    private File logFile() {
-        return folder.resolve("log.txt").toFile();
+    /// Whether the test expects the process to be alive. It may be paused.
+    public boolean isStarted() {
+        return process != null;
+    }
+
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    public long pid() {
+        return started().pid();
+    }
+
+    /// Writes a line to standard input.
+    public void sendLine(String line) throws IOException {
+        started().outputWriter(UTF_8).append(line).append('\n').flush();
+    }
+
+    /// Sends SIGKILL, and waits for the process to exit.
+    public void kill() throws InterruptedException {
+        if (isStarted()) {
+            started().destroyForcibly();
+            awaitExit();
+        }
+    }
+
+    /// Sends SIGTERM, and returns the exit code.
+    public int terminate() throws InterruptedException {
+        requestShutdown();
+        return awaitExit();
+    }
+
+    /// Sends SIGTERM without waiting. Standard input stays open, so only the signal can stop it.
+    public void requestShutdown() {
+        started().toHandle().destroy();
+    }
+
+    /// Waits for an exit that the test expects, and returns the exit code.
+    public int awaitExit() throws InterruptedException {
+        var exiting = started();
+        if (!exiting.waitFor(EXIT_TIMEOUT_SECONDS, SECONDS)) {
+            throw new AssertionError("member %d did not exit".formatted(id));
+        }
+        process = null;
+        isPaused = false;
+        return exiting.exitValue();
+    }
+
+    /// Sends SIGSTOP. Connections stay open.
+    public void pause() throws IOException {
+        if (isStarted() && !isPaused) {
+            ShellCommand.run("kill -STOP " + pid());
+            isPaused = true;
+        }
+    }
+
+    /// Sends SIGCONT.
+    public void resume() throws IOException {
+        if (isPaused) {
+            ShellCommand.run("kill -CONT " + pid());
+            isPaused = false;
+        }
+    }
+
+    /// Fails if the process has exited although the test did not stop it.
+    public void requireRunning() {
+        var expected = process;
+        if (expected != null && !expected.isAlive()) {
+            throw new AssertionError(
+                    "member %d exited with %d:%n%s"
+                            .formatted(id, expected.exitValue(), logTail(ERROR_LINES)));
+        }
+    }
+
+    /// The output of all runs so far.
+    public String log() {
+        try {
+            return Files.exists(logFile()) ? new String(Files.readAllBytes(logFile()), UTF_8) : "";
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// The last lines of the log, without stack traces.
+    String logTail(int count) {
+        var lines = log().lines().filter(line -> !line.strip().startsWith("at ")).toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
+    }
+
+    private Process started() {
+        return Objects.requireNonNull(process, () -> "member %d is not started".formatted(id));
+    }
+
+    private Path logFile() {
+        return home.resolve("log.txt");
     }
 }

@@ -2,73 +2,68 @@ package io.balsa.scenarios;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Checks three processes that use TLS between each other.
+/// Checks a cluster with mutual TLS between its members.
+@Tag("nightly")
 class PeerTlsTest {
-    private static final int STRANGER = 3;
 
     private final TestAuthority authority = TestAuthority.named("members");
 
-    @RegisterExtension
-    private final ClusterFixture fixture = new ClusterFixture("grpc", (_, home) -> secured(home));
+    @RegisterExtension private final Cluster cluster = new Cluster();
 
-    private String secured(Path home) throws IOException {
-        Files.createDirectories(home);
-        var pair = authority.issue("member").write(home, "member");
-        return """
-
-        [peer_tls]
-        cert_file = '%s'
-        key_file = '%s'
-        trusted_ca_file = '%s'
-        """
-                .formatted(pair.certificate(), pair.key(), authority.write(home.resolve("ca.pem")));
+    private void enableTls(MemberProcess member) throws IOException {
+        var files = authority.issue("member").write(member.home(), "member");
+        member.set("raft.transport", "grpc")
+                .set("peer_tls.cert_file", files.certificate())
+                .set("peer_tls.key_file", files.key())
+                .set("peer_tls.trusted_ca_file", authority.write(member.home().resolve("ca.pem")));
     }
 
-    /// One returns with a certificate of an unknown authority, and the others continue without it.
-    /// It joins them again when its files are corrected, without a restart. Then the leader stops.
+    /// A member restarts with a certificate from an unknown CA, and the others continue without it.
+    /// It rejoins without a restart once its files are fixed. Then the leader is killed.
     @Test
-    void refuseAStrangerUntilItsCertificateIsRightAndGoOnWithoutTheirLeader() throws Exception {
-        var cluster = fixture.cluster();
-        var stranger = cluster.member(STRANGER);
-        cluster.write(cluster.awaitLeader(cluster.members()), "a", "1", 1);
+    void rejectsAnUntrustedMemberUntilItsCertificateIsReplaced() throws Exception {
+        cluster.start(3, this::enableTls);
+        var untrusted = cluster.member(3);
+        cluster.write(cluster.awaitLeader(), "a", "1", 1);
         cluster.awaitEverywhere(Map.of("a", "1"));
-        stranger.kill();
-        var unknown = TestAuthority.named("strangers");
-        unknown.issue("member").write(cluster.home(STRANGER), "member");
+        untrusted.kill();
+        var unknown = TestAuthority.named("unknown");
+        unknown.issue("member").write(untrusted.home(), "member");
         // A member that does not trust its own certificate does not start.
         Files.writeString(
-                cluster.home(STRANGER).resolve("ca.pem"),
+                untrusted.home().resolve("ca.pem"),
                 authority.certificate() + unknown.certificate());
-        stranger.start();
-        var first = cluster.awaitLeader(cluster.without(STRANGER));
+        untrusted.start();
+        var first = cluster.awaitLeader(cluster.without(untrusted));
         cluster.write(first, "b", "2", 2);
         awaitLine(
-                cluster.without(STRANGER),
+                cluster.without(untrusted),
                 "closed a connection to the peer port",
                 "none of the trusted authorities has signed its certificate");
-        awaitLine(List.of(stranger), "unreachable: it does not accept the certificate shown to it");
+        awaitLine(
+                List.of(untrusted), "unreachable: it does not accept the certificate shown to it");
 
-        authority.issue("member").write(cluster.home(STRANGER), "member");
+        authority.issue("member").write(untrusted.home(), "member");
         cluster.awaitEverywhere(Map.of("a", "1", "b", "2"));
-        cluster.member(first).kill();
-        var second = cluster.awaitLeader(cluster.without(first));
+        first.kill();
+        var second = cluster.awaitLeader();
         cluster.write(second, "c", "3", 3);
-        cluster.member(first).start();
+        first.start();
 
         cluster.awaitEverywhere(Map.of("a", "1", "b", "2", "c", "3"));
     }
 
-    /// Each member logs such lines only from time to time, so one of them is enough.
+    /// These lines are rate-limited, so one member that logs it is enough.
     private static void awaitLine(List<MemberProcess> members, String... parts) throws Exception {
         Polling.untilTrue(
                 "a line with " + List.of(parts),

@@ -5,6 +5,8 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.Admin;
+import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.Member;
@@ -14,10 +16,9 @@ import io.balsa.wire.v1.RemoveRequest;
 import io.balsa.wire.v1.Role;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// A cluster with faults. Each member runs in a [MemberSlot], and numbers mean slots here.
-final class ChaosCluster implements AutoCloseable {
+final class ChaosCluster {
     /// Elections take seconds, but to start five processes on a busy machine can take minutes.
     static final Duration RECOVERY = Duration.ofMinutes(4);
 
@@ -34,7 +35,7 @@ final class ChaosCluster implements AutoCloseable {
     private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(5);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
-    private final Path folder;
+    private final Cluster cluster;
     private final NetworkNamespaces networks;
     private final TreeMap<Integer, MemberSlot> slots = new TreeMap<>();
     private final TreeMap<Integer, BalsaClient> single = new TreeMap<>();
@@ -42,43 +43,28 @@ final class ChaosCluster implements AutoCloseable {
     /// The ids of members that lost their disks, by slot.
     private final TreeMap<Integer, Integer> lost = new TreeMap<>();
 
-    private Optional<BalsaClient> everywhere = Optional.empty();
+    private final List<MemberProcess> initialMembers;
+    private final BalsaClient everywhere;
     private int lastId;
 
-    private ChaosCluster(Path folder, NetworkNamespaces networks) {
-        this.folder = folder;
-        this.networks = networks;
-    }
-
-    /// Starts the first members of a group, all of them voters.
-    static ChaosCluster of(int size) throws IOException {
-        var folder = Files.createTempDirectory("balsa-chaos-");
-        var cluster = new ChaosCluster(folder, NetworkNamespaces.of(size));
-        try {
-            cluster.fill(size);
-        } catch (IOException | RuntimeException failure) {
-            cluster.close();
-            throw failure;
-        }
-        return cluster;
-    }
-
-    private void fill(int size) throws IOException {
-        for (var number = 1; number <= size; number++) {
-            var home = folder.resolve("member-" + number);
-            slots.put(number, new MemberSlot(number, size, home, networks));
-        }
+    /// Starts `size` voters in `cluster`, which releases all resources after the test.
+    ChaosCluster(Cluster cluster, int size) throws IOException {
+        this.cluster = cluster;
+        networks = NetworkNamespaces.of(size);
+        cluster.closeAfterTest(networks);
+        cluster.start(
+                size, member -> slots.put(member.id(), new MemberSlot(cluster, member, networks)));
+        initialMembers = cluster.members();
         lastId = size;
-        for (var slot : slots.values()) {
-            slot.start();
-        }
         slots.forEach((number, slot) -> single.put(number, client(Stream.of(slot))));
-        everywhere = Optional.of(client(slots.values().stream()));
+        everywhere = client(slots.values().stream());
     }
 
-    private static BalsaClient client(Stream<MemberSlot> slots) {
-        var endpoints = slots.map(MemberSlot::endpoint).toArray(String[]::new);
-        return BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT));
+    private BalsaClient client(Stream<MemberSlot> slots) {
+        var endpoints = slots.map(slot -> slot.process().clientAddress()).toArray(String[]::new);
+        var client = BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT));
+        cluster.closeAfterTest(client);
+        return client;
     }
 
     SortedSet<Integer> members() {
@@ -87,7 +73,7 @@ final class ChaosCluster implements AutoCloseable {
 
     /// A client that may ask any member.
     BalsaClient everywhere() {
-        return everywhere.orElseThrow();
+        return everywhere;
     }
 
     /// An admin client whose calls succeed or fail within some seconds.
@@ -115,7 +101,7 @@ final class ChaosCluster implements AutoCloseable {
     /// The status of a member, if it answers.
     Optional<MemberStatus> status(int member) {
         try {
-            var endpoint = Endpoint.parse(slot(member).endpoint());
+            var endpoint = Endpoint.parse(process(member).clientAddress());
             return Optional.of(only(member).admin().withTimeout(STATUS_PATIENCE).status(endpoint));
         } catch (CallFailure _) {
             return Optional.empty();
@@ -126,6 +112,10 @@ final class ChaosCluster implements AutoCloseable {
         return existing(slots, member);
     }
 
+    MemberProcess process(int member) {
+        return slot(member).process();
+    }
+
     NetworkNamespaces networks() {
         return networks;
     }
@@ -134,7 +124,7 @@ final class ChaosCluster implements AutoCloseable {
     void loseDisk(int member) throws IOException, InterruptedException {
         var slot = slot(member);
         if (lost.putIfAbsent(member, slot.id()) == null) {
-            slot.replace(++lastId);
+            slot.replace(cluster.add(++lastId).usePeers(initialMembers));
         }
     }
 
@@ -152,7 +142,7 @@ final class ChaosCluster implements AutoCloseable {
     /// Starts a member, if it is down and has its disk.
     void start(int member) throws IOException {
         if (!lost.containsKey(member)) {
-            slot(member).start();
+            process(member).start();
         }
     }
 
@@ -161,7 +151,7 @@ final class ChaosCluster implements AutoCloseable {
         networks.mend();
         for (var slot : slots.values()) {
             slot.freeDisk();
-            slot.resume();
+            slot.process().resume();
         }
         for (var member : members()) {
             start(member);
@@ -178,8 +168,11 @@ final class ChaosCluster implements AutoCloseable {
             var request = RemoveRequest.newBuilder().addMembers(old.getValue()).build();
             insist("member %d leaves".formatted(old.getValue()), () -> admin().remove(request));
             lost.remove(old.getKey());
-            slot.start();
-            var address = MemberAddress.newBuilder().setId(slot.id()).setPeerAddress(slot.peer());
+            slot.process().start();
+            var address =
+                    MemberAddress.newBuilder()
+                            .setId(slot.id())
+                            .setPeerAddress(slot.process().peerAddress());
             var learner =
                     AddLearnerRequest.newBuilder().setMember(address).setAutoPromote(true).build();
             insist("member %d joins".formatted(slot.id()), () -> admin().addLearner(learner));
@@ -213,26 +206,10 @@ final class ChaosCluster implements AutoCloseable {
     ///
     /// @throws AssertionError if one has
     void requireAllRunning() {
-        slots.values().forEach(MemberSlot::requireRunning);
-    }
-
-    /// The folder of the logs.
-    Path folder() {
-        return folder;
+        cluster.requireRunning();
     }
 
     private static <T> T existing(Map<Integer, T> things, int number) {
         return Optional.ofNullable(things.get(number)).orElseThrow();
-    }
-
-    /// Deletes everything except the logs.
-    @Override
-    public void close() throws IOException {
-        everywhere.ifPresent(BalsaClient::close);
-        single.values().forEach(BalsaClient::close);
-        for (var slot : slots.values()) {
-            slot.close();
-        }
-        networks.close();
     }
 }

@@ -3,6 +3,8 @@ package io.balsa.scenarios.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.util.concurrent.TimeUnit.HOURS;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.client.CallFailure;
@@ -10,10 +12,14 @@ import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
 import io.balsa.raft.testkit.history.Register.Action;
+import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.Polling;
 import io.balsa.wire.v1.MemberStatus;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +28,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Whatever goes wrong: no answer is wrong, and nothing that was acknowledged is lost.
+/// Under any faults, the history is linearizable and no acknowledged write is lost.
 ///
-/// `-Dchaos.seconds=600 -Dchaos.seed=7` says for how long and what; `scripts/chaos.sh` is the same.
+/// Properties: `chaos.seconds`, `chaos.seed`, `chaos.members`, and `chaos.storage=mixed` for
+/// RocksDB on some members. Needs root on Linux, `ip`, `tc` and `nft`.
+@Tag("nightly")
 class ChaosTest {
     private static final int MEMBERS = Integer.getInteger("chaos.members", 3);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("chaos.seconds", 30));
@@ -32,28 +40,24 @@ class ChaosTest {
     /// Of the members' own numbers, which clients use to tell their questions apart.
     private static final int LAST_CLIENT = 1_000;
 
+    @RegisterExtension private final Cluster processes = new Cluster();
+
     private final ClientHistory clientHistory = new ClientHistory();
     private int steps;
     private final List<String> wrong = new ArrayList<>();
 
     @Test
-    void losesNothingAndLiesToNobody() throws Exception {
-        var obstacle = NetworkNamespaces.obstacle();
-        obstacle.ifPresent(reason ->
-                System.out.println("SKIPPED: no network namespaces with nft here: " + reason));
-        assumeTrue(obstacle.isEmpty(), () -> "no network namespaces: " + obstacle.orElse(""));
+    @Timeout(value = 24, unit = HOURS) // The length is a parameter, and every wait has a timeout.
+    void staysLinearizableAndLosesNoWrite() throws Exception {
+        var reason = NetworkNamespaces.unavailableReason();
+        assumeTrue(reason.isEmpty(), () -> "needs root, ip, tc and nft: " + reason.orElse(""));
         var plan = FaultPlan.draw(Long.getLong("chaos.seed", 1), MEMBERS, LENGTH);
 
-        var cluster = ChaosCluster.of(MEMBERS);
-        try (cluster) {
-            System.out.printf("seed %d, logs in %s%n", plan.seed(), cluster.folder());
-            goThrough(plan, cluster);
-        } catch (Throwable failure) {
-            System.out.printf(
-                    "FAILED: -Dchaos.seed=%d; logs in %s%n", plan.seed(), cluster.folder());
-            throw failure;
-        }
-        assertThat(wrong).isEmpty();
+        System.out.printf("-Dchaos.seed=%d, logs in %s%n", plan.seed(), processes.directory());
+
+        goThrough(plan, new ChaosCluster(processes, MEMBERS));
+
+        assertThat(wrong).as("violations with -Dchaos.seed=%d", plan.seed()).isEmpty();
     }
 
     private void goThrough(FaultPlan plan, ChaosCluster cluster) throws Exception {

@@ -1,5 +1,6 @@
 package io.balsa.scenarios.chaos;
 
+import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberCommand;
 import io.balsa.scenarios.MemberProcess;
 
@@ -9,211 +10,109 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A place for a member: a network, a small disk, and the process that uses them. A member that
-/// lost its disk is replaced by one with a new id and a new peer port.
+/// A simulated host: a network namespace, a small disk, and the member that runs on them. A member
+/// that lost its disk is replaced by one with a new id and new peer port.
 final class MemberSlot {
-    private static final int CLIENT_PORT = 2379;
-    private static final int FIRST_PEER_PORT = 2380;
-
-    /// Do the members differ in their engines and logs?
+    /// Whether members use different engines and logs.
     private static final boolean IS_MIXED = "mixed".equals(System.getProperty("chaos.storage"));
 
-    /// Twice the size of the log, which members here keep short, and two snapshots.
+    /// Enough for twice the log, which these members keep short, and two snapshots.
     private static final int DISK_MEBIBYTES = 96;
 
-    /// RocksDB has larger files, and its log keeps 128 MiB free.
+    /// RocksDB has larger files, and its log reserves 128 MiB.
     private static final int ROCKSDB_DISK_MEBIBYTES = 512;
 
-    /// The log lines of a member with a full disk, while it runs and when it starts.
-    private static final List<String> FULL =
+    /// What a member logs when its disk fills up, and when it starts on a full disk.
+    private static final List<String> DISK_FULL_MESSAGES =
             List.of("no new writes until there is room", "this member takes no writes");
 
-    private enum State {
-        UP,
-        ASLEEP,
-        DOWN
-    }
-
     private final int number;
-    private final int founders;
-    private final Path home;
+    private final int clientPort;
+    private final Path mountPoint;
     private final NetworkNamespaces networks;
     private final SmallDisk disk;
-    private int id;
-    private int peerPort = FIRST_PEER_PORT;
     private MemberProcess process;
-    private State state = State.DOWN;
 
-    /// @param number from 1, and the id of the first member in this slot
-    /// @param founders the number of first members of the group
-    MemberSlot(int number, int founders, Path home, NetworkNamespaces networks) throws IOException {
-        this.number = number;
-        this.founders = founders;
-        this.home = home;
+    /// @param initial the first member in this slot, whose id is the slot's number
+    MemberSlot(Cluster cluster, MemberProcess initial, NetworkNamespaces networks)
+            throws IOException {
         this.networks = networks;
-        this.id = number;
-        var mebibytes = usesRocksDb() ? ROCKSDB_DISK_MEBIBYTES : DISK_MEBIBYTES;
-        this.disk = SmallDisk.at(Files.createDirectories(home.resolve("disk")), mebibytes);
-        this.process = newProcess();
+        number = initial.id();
+        clientPort = initial.clientPort();
+        mountPoint = Files.createDirectory(initial.home().resolve("disk"));
+        disk = SmallDisk.at(mountPoint, usesRocksDb() ? ROCKSDB_DISK_MEBIBYTES : DISK_MEBIBYTES);
+        cluster.closeAfterTest(disk);
+        process = configure(initial);
     }
 
-    private MemberProcess newProcess() throws IOException {
-        Files.writeString(home.resolve("balsa.toml"), configuration());
+    private MemberProcess configure(MemberProcess member) {
         var command = new ArrayList<>(networks.within(number));
         if (usesRocksDb()) {
-            // Otherwise each killed process leaves a copy of the native code behind.
-            command.addAll(List.of("env", "ROCKSDB_SHAREDLIB_DIR=" + home));
+            // Otherwise each killed process leaves a copy of the native library behind.
+            command.addAll(List.of("env", "ROCKSDB_SHAREDLIB_DIR=" + member.home()));
         }
         command.addAll(MemberCommand.words());
-        return new MemberProcess(id, CLIENT_PORT, home, command);
+        return member.useCommand(command)
+                .useHost(networks.address(number))
+                .useClientPort(clientPort)
+                .set("node.data_dir", mountPoint.resolve("data"))
+                .set("raft.log_retention_entries", 500)
+                .set("raft.log_retention_bytes", 4 << 20)
+                .set("raft.log_segment_bytes", 1 << 20)
+                .set("snapshot.entries_max", 2_000)
+                .set("snapshot.bytes_max", 16 << 20)
+                .set("storage.log", hasRocksDbLog() ? "rocksdb" : "segmented")
+                .set("storage.engine", hasRocksDbEngine() ? "rocksdb" : "memory");
     }
 
-    private String configuration() {
-        var isFounder = id <= founders;
-        var text =
-                """
-                [node]
-                node_id = %d
-                listen_addr = "%s"
-                data_dir = '%s'
-
-                [http]
-                listen_addr = "%s"
-
-                [raft]
-                check_contracts = true
-                log_retention_entries = 500
-                log_retention_bytes = 4194304
-                log_segment_bytes = 1048576
-
-                [snapshot]
-                entries_max = 2000
-                bytes_max = 16777216
-
-                [cluster]
-                name = "chaos"
-                bootstrap = %s
-                join = %s
-                """
-                        .formatted(
-                                id,
-                                peer(),
-                                home.resolve("disk", "data"),
-                                endpoint(),
-                                id == 1,
-                                !isFounder);
-        return text + storage() + peers();
+    /// With mixed storage, four consecutive slots cover all four combinations.
+    private boolean hasRocksDbLog() {
+        return IS_MIXED && number % 2 == 0;
     }
 
-    /// Mixed, four slots in a row have all four combinations.
-    private String storage() {
-        var log = IS_MIXED && number % 2 == 0 ? "rocksdb" : "segmented";
-        var engine = IS_MIXED && (number - 1) % 4 >= 2 ? "rocksdb" : "memory";
-        return "%n[storage]%nlog = '%s'%nengine = '%s'%n".formatted(log, engine);
+    private boolean hasRocksDbEngine() {
+        return IS_MIXED && (number - 1) % 4 >= 2;
     }
 
     boolean usesRocksDb() {
-        return storage().contains("rocksdb");
+        return hasRocksDbLog() || hasRocksDbEngine();
     }
 
-    private String peers() {
-        var peers = new StringBuilder();
-        for (var founder = 1; founder <= founders; founder++) {
-            if (founder != id) {
-                var address = networks.address(founder) + ":" + FIRST_PEER_PORT;
-                peers.append("%n[[cluster.peers]]%nnode_id = %d%n".formatted(founder));
-                peers.append("addr = \"%s\"%n".formatted(address));
-            }
-        }
-        return peers.toString();
-    }
-
-    /// The member's address for clients.
-    String endpoint() {
-        return networks.address(number) + ":" + CLIENT_PORT;
-    }
-
-    /// The member's address for other members.
-    String peer() {
-        return networks.address(number) + ":" + peerPort;
+    MemberProcess process() {
+        return process;
     }
 
     int id() {
-        return id;
+        return process.id();
     }
 
-    void start() throws IOException {
-        if (state == State.DOWN) {
-            process.start();
-            state = State.UP;
-        }
+    boolean isUp() {
+        return process.isStarted() && !process.isPaused();
     }
 
-    void kill() throws InterruptedException {
-        if (state != State.DOWN) {
-            process.kill();
-            state = State.DOWN;
-        }
-    }
-
-    void pause() throws IOException, InterruptedException {
-        if (state == State.UP) {
-            process.pause();
-            state = State.ASLEEP;
-        }
-    }
-
-    void resume() throws IOException, InterruptedException {
-        if (state == State.ASLEEP) {
-            process.resume();
-            state = State.UP;
-        }
-    }
-
-    /// Fills the disk. Can be called again when the member has deleted files.
+    /// Fills the disk. Can be called again after the member has deleted files.
     ///
-    /// @return the length of the log before
+    /// @return the length of the member's log output before that
     int fillDisk() throws IOException {
         var before = process.log().length();
         disk.fill();
         return before;
     }
 
-    /// Whether the member has logged a full disk after this position of its log.
-    boolean hasMetFullDisk(int logged) throws IOException {
-        var since = process.log().substring(logged);
-        return FULL.stream().anyMatch(since::contains);
-    }
-
-    boolean isUp() {
-        return state == State.UP;
+    /// Whether the member has logged a full disk after this offset of its log output.
+    boolean hasLoggedFullDisk(int offset) {
+        var log = process.log();
+        return DISK_FULL_MESSAGES.stream().anyMatch(message -> log.indexOf(message, offset) >= 0);
     }
 
     void freeDisk() throws IOException {
         disk.free();
     }
 
-    /// Replaces the member by a new one with an empty disk.
-    ///
-    /// @param newId an id that was never used before
-    void replace(int newId) throws IOException, InterruptedException {
-        kill();
+    /// Kills the member, wipes the disk, and prepares `replacement` to join the cluster.
+    void replace(MemberProcess replacement) throws IOException, InterruptedException {
+        process.kill();
         disk.wipe();
-        id = newId;
-        peerPort++;
-        process = newProcess();
-    }
-
-    /// @throws AssertionError if the member has ended by itself
-    void requireRunning() {
-        if (state != State.DOWN) {
-            process.requireRunning();
-        }
-    }
-
-    /// Deletes everything except the log.
-    void close() throws IOException {
-        process.close();
-        disk.close();
+        process = configure(replacement).set("cluster.join", true);
     }
 }

@@ -74,9 +74,9 @@ final class Nemesis {
             case Fault.Split(var side) -> split(side);
             case Fault.Deaf(var member) -> deafen(someone(member));
             case Fault.Mute(var member) -> mute(someone(member));
-            case Fault.Kill(var member) -> cluster.slot(someone(member)).kill();
+            case Fault.Kill(var member) -> cluster.process(someone(member)).kill();
             case Fault.KillAll() -> killAll();
-            case Fault.Pause(var member) -> cluster.slot(someone(member)).pause();
+            case Fault.Pause(var member) -> cluster.process(someone(member)).pause();
             case Fault.FullDisk(var member, var isRestarted) ->
                     fillDisk(someone(member), isRestarted);
             case Fault.AllDisksFull() -> fillAllDisks();
@@ -117,7 +117,7 @@ final class Nemesis {
 
     private void killAll() throws InterruptedException {
         for (var member : cluster.members()) {
-            cluster.slot(member).kill();
+            cluster.process(member).kill();
         }
     }
 
@@ -131,7 +131,7 @@ final class Nemesis {
         full.put(member, cluster.slot(member).fillDisk());
         workload.hurry(true);
         if (isRestarted) {
-            cluster.slot(member).kill();
+            cluster.process(member).kill();
             cluster.start(member);
         }
     }
@@ -150,7 +150,7 @@ final class Nemesis {
             TimeUnit.MILLISECONDS.sleep(FULL_DISK_MILLIS);
             for (var each : Map.copyOf(full).entrySet()) {
                 var slot = cluster.slot(each.getKey());
-                if (slot.hasMetFullDisk(each.getValue())) {
+                if (slot.hasLoggedFullDisk(each.getValue())) {
                     full.remove(each.getKey());
                     done.merge("met a full disk", 1, Integer::sum);
                 } else if (slot.isUp()) {
@@ -168,7 +168,7 @@ final class Nemesis {
         var members = cluster.members().size();
         for (var i = 0; i < restarts; i++) {
             var member = (first - 1 + i) % members + 1;
-            cluster.slot(member).kill();
+            cluster.process(member).kill();
             TimeUnit.MILLISECONDS.sleep(STORM_PAUSE_MILLIS);
             cluster.start(member);
         }

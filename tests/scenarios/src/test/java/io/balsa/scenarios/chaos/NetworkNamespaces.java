@@ -1,5 +1,7 @@
 package io.balsa.scenarios.chaos;
 
+import io.balsa.scenarios.ShellCommand;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ final class NetworkNamespaces implements AutoCloseable {
     private final int members;
 
     /// The reason why network namespaces cannot be used here; empty if they can.
-    static Optional<String> obstacle() {
+    static Optional<String> unavailableReason() {
         var name = PREFIX + "try-" + ProcessHandle.current().pid();
         try {
             ShellCommand.run("ip netns add " + name);

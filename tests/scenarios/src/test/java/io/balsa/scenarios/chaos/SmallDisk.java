@@ -3,6 +3,8 @@ package io.balsa.scenarios.chaos;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import io.balsa.scenarios.ShellCommand;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

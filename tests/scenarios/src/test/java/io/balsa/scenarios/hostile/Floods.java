@@ -14,9 +14,7 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
-import io.balsa.wire.v1.ExecuteRequest;
-import io.balsa.wire.v1.Get;
-import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.AdminServiceGrpc;
 import io.grpc.ManagedChannel;
 
 import java.io.ByteArrayOutputStream;
@@ -149,8 +147,7 @@ final class Floods {
         var token = run.token(User.HOSTILE);
         var gateway = new Request("POST /v3/kv/range", token, json + "}").encode();
         var etcd = withUnknownFields(Dataset.range(key).toByteArray());
-        var get = ExecuteRequest.newBuilder().setGet(Get.newBuilder().setKey(bytes(key))).build();
-        var balsa = withUnknownFields(get.toByteArray());
+        var balsa = withUnknownFields(new byte[0]);
         var channels = run.connectToAll(token);
         var clients = run.members();
         run.repeat(clients, LONG_PAUSE, member -> "/v3 " + run.http(member).call(gateway));
@@ -165,7 +162,7 @@ final class Floods {
                         "balsa.v1 "
                                 + call(
                                         channels.get(member),
-                                        KVServiceGrpc.getExecuteMethod(),
+                                        AdminServiceGrpc.getStatusMethod(),
                                         balsa));
     }
 

@@ -1,28 +1,21 @@
 package io.balsa.scenarios.hostile;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.stream.Collectors.joining;
 
 import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.MemberCommand;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
 import io.balsa.scenarios.hostile.Latencies.Phase;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Stream;
 
 /// Starts three members, runs the phases, and prints the result.
 ///
@@ -30,7 +23,6 @@ import java.util.stream.Stream;
 /// @param putsPerSecond of the honest user
 /// @param javaOptions of the members, in addition to those of the launcher
 record Scenario(String attacks, Schedule schedule, int putsPerSecond, String javaOptions) {
-    private static final Path LAUNCHER = Path.of("../../deploy/launcher/balsa");
 
     /// @param warmUp is mostly a first run of the attacks, so that the JIT compilers of three
     ///   members, which share the CPUs, are not what is measured. May be zero
@@ -39,33 +31,35 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
 
     record Result(List<String> violations, Latencies latencies) {}
 
-    /// @param directory for temporary files
-    Result run(Path directory) throws Exception {
-        var isHostChecked = Attack.parse(attacks).contains(Attack.FOREIGN_HOST);
-        try (var cluster = new Cluster("tcp", (_, _) -> "", install(directory))) {
-            var leader = cluster.awaitLeader(cluster.members());
-            var ports =
-                    cluster.members().stream()
-                            .sorted(Comparator.comparing(member -> member.id() != leader))
-                            .map(MemberProcess::clientPort)
-                            .toList();
-            var violations = new ArrayList<String>();
-            if (isHostChecked && !refusesForeignHost(ports.getFirst())) {
-                violations.add("foreign-host: served while authentication is disabled");
-            }
-            prepare(ports);
-            try (var attacker = new AttackerProcess(directory, attacks, ports);
-                    var honest = new HonestUser(ports)) {
-                runPhases(honest, attacker);
-                violations.addAll(honest.finish());
-                violations.addAll(attacker.violations().stream().distinct().toList());
-                violations.addAll(crashes(cluster));
-                honest.latencies().table().forEach(System.out::println);
-                if (!violations.isEmpty()) {
-                    System.out.println("The logs of the members are in " + cluster.keep());
-                }
-                return new Result(violations, honest.latencies());
-            }
+    Result run(Cluster cluster) throws Exception {
+        var launcher =
+                MemberCommand.installLauncher(cluster.directory(), "-Xmx400m " + javaOptions);
+        cluster.start(
+                3,
+                member ->
+                        member.useCommand(launcher)
+                                .set("raft.transport", "tcp")
+                                .set("raft.check_contracts", false));
+        var leader = cluster.awaitLeader();
+        var ports =
+                cluster.members().stream()
+                        .sorted(Comparator.comparing(member -> member.id() != leader.id()))
+                        .map(MemberProcess::clientPort)
+                        .toList();
+        var violations = new ArrayList<String>();
+        if (Attack.parse(attacks).contains(Attack.FOREIGN_HOST)
+                && !rejectsForeignHost(ports.getFirst())) {
+            violations.add("foreign-host: served while authentication is disabled");
+        }
+        prepare(ports);
+        try (var attacker = new AttackerProcess(cluster.directory(), attacks, ports);
+                var honest = new HonestUser(ports)) {
+            runPhases(honest, attacker);
+            violations.addAll(honest.finish());
+            violations.addAll(attacker.violations().stream().distinct().toList());
+            violations.addAll(crashes(cluster));
+            honest.latencies().table().forEach(System.out::println);
+            return new Result(violations, honest.latencies());
         }
     }
 
@@ -97,7 +91,7 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
         MILLISECONDS.sleep(duration.toMillis());
     }
 
-    private static boolean refusesForeignHost(int port) throws IOException {
+    private static boolean rejectsForeignHost(int port) throws IOException {
         var http = new RawHttp(InetAddress.getLoopbackAddress(), port);
         return http.call(Intrusions.FOREIGN_HOST.encode()).startsWith("4");
     }
@@ -124,7 +118,7 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
         }
     }
 
-    private static List<String> crashes(Cluster cluster) throws IOException {
+    private static List<String> crashes(Cluster cluster) {
         var crashes = new ArrayList<String>();
         for (var member : cluster.members()) {
             try {
@@ -137,29 +131,5 @@ record Scenario(String attacks, Schedule schedule, int putsPerSecond, String jav
             }
         }
         return crashes;
-    }
-
-    /// Installs the real launcher with the classes of this build, so that the members have the JVM
-    /// options of production. Returns its command.
-    private List<String> install(Path home) throws IOException {
-        var launcher = Files.createDirectories(home.resolve("bin")).resolve("balsa");
-        Files.copy(LAUNCHER, launcher);
-        var classPath =
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .filter(entry -> !entry.isEmpty())
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(joining(" "));
-        var manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
-        var jar = Files.createDirectories(home.resolve("lib")).resolve("class-path.jar");
-        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        return List.of(
-                "env",
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                "BALSA_JAVA_OPTS=-Xmx400m " + javaOptions,
-                "BALSA_RAFT_CHECK_CONTRACTS=false",
-                "sh",
-                launcher.toString());
     }
 }

@@ -1,4 +1,4 @@
-package io.balsa.scenarios.chaos;
+package io.balsa.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,26 +6,26 @@ import java.io.IOException;
 import java.util.List;
 
 /// Runs short system commands.
-final class ShellCommand {
+public final class ShellCommand {
     private ShellCommand() {}
 
-    /// Runs a command to its end, and returns its output.
+    /// Runs a command to completion, and returns its output.
     ///
     /// @throws IOException when the command fails, with its output
-    static String run(List<String> words) throws IOException {
+    public static String run(List<String> words) throws IOException {
         var process = new ProcessBuilder(words).redirectErrorStream(true).start();
         process.getOutputStream().close();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
         var exitCode = process.onExit().join().exitValue();
         if (exitCode != 0) {
             throw new IOException(
-                    "%s ended with %d: %s".formatted(String.join(" ", words), exitCode, output));
+                    "%s exited with %d: %s".formatted(String.join(" ", words), exitCode, output));
         }
         return output;
     }
 
     /// Runs a command whose arguments contain no spaces.
-    static String run(String words) throws IOException {
+    public static String run(String words) throws IOException {
         return run(List.of(words.split(" ", -1)));
     }
 }

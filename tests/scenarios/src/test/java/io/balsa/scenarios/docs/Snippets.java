@@ -1,0 +1,68 @@
+package io.balsa.scenarios.docs;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.ConnectionSecurity;
+import io.balsa.raft.member.RaftMember;
+import io.balsa.raft.member.RaftMemberBuilder;
+import io.balsa.raft.micrometer.RaftMeters;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.transport.TransportOptions;
+import io.balsa.tls.Credentials;
+import io.balsa.tls.TlsFiles;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// Fragments of Java code that the documents show. They are compiled, not run. `CodeBlocksTest`
+/// checks that the pages quote them exactly.
+interface Snippets {
+    void serve();
+
+    void backUp(long fencingToken);
+
+    /// docs/use/client.md
+    default void lease(BalsaClient client) throws Exception {
+        try (var lease = client.leases().keepAlive(Duration.ofSeconds(15))) {
+            client.keys().put("online/me", "", lease.id());
+            serve();
+        }
+    }
+
+    /// docs/use/client.md
+    default ClientOptions clientTls(String password) throws Exception {
+        var files = new TlsFiles(null, Path.of("ca.pem"));
+        var credentials = Credentials.open("the client", files);
+        var options =
+                ClientOptions.of("member-1.example.org:2379")
+                        .withSecurity(new ConnectionSecurity.Tls(credentials))
+                        .withLogin(new ClientOptions.Login("web", password));
+        return options;
+    }
+
+    /// docs/use/from-zookeeper.md
+    default void lock(BalsaClient client) throws Exception {
+        try (var lock = client.recipes().lock("backup").acquire()) {
+            backUp(lock.fencingToken());
+        }
+    }
+
+    /// docs/embed/guide.md
+    default RaftMemberBuilder<?> peerTls(
+            StateMachine<?> machine, Path certificate, Path key, Path authority) throws Exception {
+        var files = new TlsFiles(new TlsFiles.CertificateAndKey(certificate, key), authority);
+        var credentials = Credentials.open("member", files);
+        var builder =
+                RaftMember.of(machine).transportOptions(TransportOptions.DEFAULT.with(credentials));
+        return builder;
+    }
+
+    /// docs/operate/metrics.md
+    default void metrics(RaftNode<?> node, MeterRegistry registry) {
+        var meters = new RaftMeters(node, Tags.of("group", "orders"));
+        meters.bindTo(registry);
+    }
+}
