@@ -13,8 +13,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 
-/// A message that is already encoded, in parts that other messages can share. Protobuf allows parts
-/// to follow each other.
+/// A pre-encoded message, in parts that other messages can share. Concatenated protobuf messages
+/// merge into one.
 final class EncodedResponse extends InputStream implements Drainable, KnownLength {
     /// Only for writing, because servers never receive this message.
     static final Marshaller<EncodedResponse> MARSHALLER =
@@ -26,14 +26,14 @@ final class EncodedResponse extends InputStream implements Drainable, KnownLengt
 
                 @Override
                 public EncodedResponse parse(InputStream stream) {
-                    throw new UnsupportedOperationException("a response is not read here");
+                    throw new UnsupportedOperationException("responses cannot be parsed here");
                 }
             };
 
     private final List<byte[]> parts;
     private final int size;
 
-    /// For callers that read it in parts.
+    /// Created lazily, for callers that read instead of draining.
     private @Nullable InputStream whole;
 
     EncodedResponse(List<byte[]> parts) {
@@ -50,7 +50,7 @@ final class EncodedResponse extends InputStream implements Drainable, KnownLengt
         return size;
     }
 
-    /// The message in parts. Nobody may change them.
+    /// The parts of the message, which must not be modified.
     List<byte[]> parts() {
         return parts;
     }

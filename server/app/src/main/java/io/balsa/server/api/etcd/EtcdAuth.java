@@ -76,8 +76,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Base64;
 import java.util.function.Function;
 
-/// etcd's auth service. The pipeline lets its requests through only when this member has caught up,
-/// so they read the users that it has applied.
+/// etcd's auth service. The pipeline admits its requests only once this member has caught up, so
+/// they can read the locally applied users.
 public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login login) {
     private static final Status NOT_ENABLED =
             Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled");
@@ -177,8 +177,8 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                         AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
     }
 
-    /// @param password null for a user without one
-    /// @param hashed in place of the password, or empty
+    /// @param password null for a user without a password
+    /// @param hashed a hash to use instead of the password, or empty
     private Request<ResponseHeader> withHash(
             @Nullable String password, String hashed, Function<String, AuthChange> change)
             throws StatusException {
@@ -204,7 +204,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                 return hash;
             }
         } catch (IllegalArgumentException _) {
-            // The error says so.
+            // Reported below.
         }
         throw BAD_HASH.asException();
     }

@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// etcd's membership service. Every member takes changes.
+/// etcd's membership service. Any member accepts changes.
 public final class EtcdCluster {
     private static final Pattern PEER_URL = Pattern.compile("https?://([^/]+)/?");
 
@@ -50,7 +50,7 @@ public final class EtcdCluster {
     /// Converts addresses into URLs.
     ///
     /// @param peer creates the URL of a member's peer address
-    /// @param client returns a member's client URL, if this member knows it; called for each answer
+    /// @param client returns a member's client URL, if known; called for each response
     public record Urls(UnaryOperator<String> peer, Function<MemberId, Optional<String>> client) {}
 
     public EtcdCluster(
@@ -126,8 +126,7 @@ public final class EtcdCluster {
                                 .build());
     }
 
-    /// Changes a member that the cluster has now. In etcd it is an error to remove a member or to
-    /// promote a learner again.
+    /// Changes a current member. In etcd, repeating a removal or a promotion is an error.
     private Request<MembershipEntry> change(
             long number, Function<SortedSet<MemberId>, ClusterChange> change)
             throws StatusException {
@@ -169,7 +168,7 @@ public final class EtcdCluster {
         return MemberId.of(number);
     }
 
-    /// `10.0.0.1:2380` of `http://10.0.0.1:2380`.
+    /// Extracts `10.0.0.1:2380` from `http://10.0.0.1:2380`.
     private static String address(List<String> urls) throws StatusException {
         var url = urls.size() == 1 ? PEER_URL.matcher(urls.getFirst()) : null;
         if (url == null || !url.matches()) {
@@ -182,7 +181,8 @@ public final class EtcdCluster {
         return membership.members().stream().map(id -> member(id, membership)).toList();
     }
 
-    /// A learner that nobody has heard of yet has no name, which means that it has not started.
+    /// A learner that has never been reachable has no name, which is how etcd marks a member as
+    /// unstarted.
     private Member member(MemberId id, Membership membership) {
         var isLearner = membership.learners().contains(id);
         var clientUrl = urls.client().apply(id);

@@ -41,7 +41,7 @@ public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
                 .serverStreaming(ElectionGrpc.getObserveMethod(), this::observe);
     }
 
-    /// The encoder must not keep the request, because the client may wait for long.
+    /// The encoder must not retain the request, because the client may wait a long time.
     private Request<CampaignResponse> campaign(CampaignRequest request) {
         return elections
                 .campaign(bytes(request.getName()), bytes(request.getValue()), request.getLease())

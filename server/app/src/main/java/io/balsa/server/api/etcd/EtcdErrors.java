@@ -46,7 +46,7 @@ final class EtcdErrors {
                     Status.UNKNOWN.withDescription(known.getMessage()).asException();
 
             case Throwable unexpected -> {
-                UNEXPECTED.log("could not answer a request", unexpected);
+                UNEXPECTED.log("could not handle a request", unexpected);
                 yield Status.INTERNAL
                         .withDescription("balsa: internal error, see this member's log")
                         .asException();
@@ -58,8 +58,8 @@ final class EtcdErrors {
         return of(RequestFailure.of(problem));
     }
 
-    /// etcd's own clients never repeat a write that was answered with `UNAVAILABLE`, because it may
-    /// have happened. Here, "leader changed" and "no leader" mean that it did not.
+    /// etcd's own clients never retry a write that failed with `UNAVAILABLE`, because it may have
+    /// been applied. Here, "leader changed" and "no leader" mean that it was not.
     static Status of(RequestFailure failure) {
         var message = String.valueOf(failure.getMessage());
         return switch (failure.category()) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// etcd's lease service. Its times are in seconds.
+/// etcd's lease service. Its TTLs are in seconds.
 public record EtcdLease(Leases leases, ResponseHeaders headers) {
     /// Clients renew all their leases with one stream.
     private static final int RENEWALS_MAX = 4_096;
@@ -70,7 +70,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
                                 .build());
     }
 
-    /// 0 says that the lease has expired, which one of less than a second has not.
+    /// A TTL of 0 means expired, so a sub-second TTL is reported as 1.
     private static long renewed(long ttlMillis) {
         return ttlMillis > 0 ? Math.max(1, seconds(ttlMillis)) : 0;
     }

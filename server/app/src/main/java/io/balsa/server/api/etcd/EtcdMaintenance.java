@@ -58,11 +58,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Etcd's maintenance service: the status of a member, alarms, checksums and snapshots of the
-/// store, and another leader.
+/// etcd's maintenance service: member status, alarms, store hashes, snapshots and leadership
+/// transfer.
 public final class EtcdMaintenance {
-    /// The version of etcd whose API this is. Clients use it to decide which features they can use:
-    /// Kubernetes asks a watch for its progress from 3.5.13 on.
+    /// The etcd version whose API this implements. Clients use it for feature detection: Kubernetes
+    /// requests watch progress from 3.5.13 on.
     public static final String VERSION = "3.5.21";
 
     private static final long UNKNOWN = 0;
@@ -70,7 +70,8 @@ public final class EtcdMaintenance {
 
     private static final Status ANOTHER_SNAPSHOT =
             Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: this member is sending a snapshot already: wait, or ask another one");
+                    "balsa: this member is already sending a snapshot: retry later,"
+                            + " or use another member");
 
     private final ReplicatedStore store;
     private final StoreRequests requests;
@@ -82,13 +83,13 @@ public final class EtcdMaintenance {
     /// A checksum reads the whole store, so one is computed at a time.
     private final ReentrantLock hashing = new ReentrantLock();
 
-    /// A snapshot keeps the state of its moment in memory, so one is sent at a time.
+    /// A snapshot pins a point-in-time view in memory, so only one is sent at a time.
     private final AtomicBoolean isSendingSnapshot = new AtomicBoolean();
 
-    /// How much room this member has.
+    /// This member's storage capacity.
     ///
-    /// @param quota the quota of this member, which is shown until the store has one
-    /// @param sorting for snapshots and checksums
+    /// @param quota this member's quota, reported until the store has one
+    /// @param sorting scratch space for snapshots and checksums
     public record Space(long quota, SortSpace sorting) {}
 
     public EtcdMaintenance(
@@ -118,8 +119,8 @@ public final class EtcdMaintenance {
                         MaintenanceGrpc.getSnapshotMethod(), (_, client) -> snapshot(client));
     }
 
-    /// Alarms are what is the case now, and that is all but one: `NOSPACE` can be raised by hand,
-    /// to make the store refuse puts for a while. Only that can be cleared by hand, too.
+    /// Alarms are derived from the current state, with one exception: `NOSPACE` can be raised
+    /// manually to make the store reject puts. Only such an alarm can be disarmed.
     private Request<AlarmResponse> alarm(AlarmRequest request) {
         var type = request.getAlarm();
         if (request.getAction() == AlarmAction.GET) {
@@ -136,7 +137,8 @@ public final class EtcdMaintenance {
                 .withCost(WorkClass.ADMINISTRATION, 1)
                 .withAction(call -> {
                     if (isRaising && type != AlarmType.NOSPACE) {
-                        throw EtcdErrors.unsupported("only NOSPACE can be raised by hand")
+                        throw EtcdErrors.unsupported(
+                                        "only the NOSPACE alarm can be raised manually")
                                 .asException();
                     }
                     var raised =
@@ -163,7 +165,8 @@ public final class EtcdMaintenance {
                 .build();
     }
 
-    /// The store is full at the leader's quota, so that is the leader's alarm.
+    /// The leader's quota determines when the store is full, so the alarm is attributed to the
+    /// leader.
     private List<AlarmMember> alarms() {
         var alarms = new ArrayList<AlarmMember>();
         if (store.isFull()) {
@@ -185,7 +188,7 @@ public final class EtcdMaintenance {
                 .map(this::status);
     }
 
-    /// @param bytes of the latest pairs, which the quota is for
+    /// @param bytes the size of the current key-values, to which the quota applies
     private record Size(long revision, long bytes, long historyBytes, long quota) {
         static Size of(KvStore store) {
             return new Size(
@@ -218,8 +221,8 @@ public final class EtcdMaintenance {
         return answer.build();
     }
 
-    /// The digest with which members compare their states. In etcd, too, it is for tests, and no
-    /// other cluster has the same.
+    /// The digest with which members compare their state. As in etcd, it is meant for tests and is
+    /// not comparable across clusters.
     private Request<HashResponse> hash() {
         Function<KvStore, HashResponse> digest =
                 now ->
@@ -272,7 +275,7 @@ public final class EtcdMaintenance {
                 .build();
     }
 
-    /// There is no older version to go to, and so never a downgrade under way.
+    /// There is no older version, so a downgrade is never in progress.
     private static Request<DowngradeResponse> downgrade(DowngradeRequest request) {
         var isVersion = VERSION_FORMAT.matcher(request.getVersion()).matches();
         var refusal =
@@ -315,7 +318,7 @@ public final class EtcdMaintenance {
                                 .build());
     }
 
-    /// The request ends, and is logged, when the download begins.
+    /// The request completes, and is audited, when the download begins.
     private Request<Boolean> snapshot(ServerStream<SnapshotResponse> client) {
         return Request.of(
                         call -> {
@@ -335,8 +338,8 @@ public final class EtcdMaintenance {
                 .loggedAs(AuditEvent.change("download", "a backup"));
     }
 
-    /// Without a quorum, what this member has is the best there is. The pipeline has made sure that
-    /// it is not a member that is still catching up.
+    /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
+    /// member is not still catching up.
     private CompletableFuture<StoreContent> content(Call call) {
         return store.query(call, PermissionCheck.ROOT, KvStore::content, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->

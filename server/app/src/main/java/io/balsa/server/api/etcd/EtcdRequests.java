@@ -29,9 +29,9 @@ import io.grpc.StatusException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Converts requests of etcd's clients. Requests that the store does not support are refused here.
+/// Converts etcd requests, and rejects those that the store does not support.
 final class EtcdRequests {
-    /// Protobuf's parser has a lower limit. This one makes sure that our own recursion ends, too.
+    /// Protobuf's parser has a lower limit. This one bounds our own recursion regardless.
     private static final int DEPTH_MAX = 32;
 
     private EtcdRequests() {}
@@ -50,13 +50,14 @@ final class EtcdRequests {
                 projection(request));
     }
 
-    /// A range that is answered in parts, and therefore in key order.
+    /// A range that is streamed in chunks, and therefore in key order.
     static RangeQuery stream(RangeRequest request) throws StatusException {
         var query = range(request);
         if (query.sort().by() != SortBy.KEY
                 || query.sort().order() == Order.DESCENDING
                 || !query.filter().equals(RevisionFilter.NONE)) {
-            throw EtcdErrors.unsupported("RangeStream neither sorts nor filters; use Range")
+            throw EtcdErrors.unsupported(
+                            "RangeStream does not support sorting or filters; use Range")
                     .asException();
         }
         return query;

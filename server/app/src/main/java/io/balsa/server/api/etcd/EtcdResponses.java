@@ -18,7 +18,7 @@ import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.etcd.ResponseOp;
 import io.balsa.wire.etcd.TxnResponse;
 
-/// Converts the store's results into etcd's answers.
+/// Converts the store's results into etcd's responses.
 final class EtcdResponses {
     private EtcdResponses() {}
 
@@ -64,7 +64,8 @@ final class EtcdResponses {
             case TxnResult txn ->
                     answer.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn));
             case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ ->
-                    throw new IllegalStateException("no part of a transaction: " + result);
+                    throw new IllegalStateException(
+                            "not a result of a transaction operation: " + result);
         }
         return answer.build();
     }

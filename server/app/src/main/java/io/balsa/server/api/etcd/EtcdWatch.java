@@ -13,7 +13,7 @@ public final class EtcdWatch {
 
     private final WatchResponses responses;
 
-    /// @param fragmentBytesMax larger responses are split, for clients that want that
+    /// @param fragmentBytesMax larger responses are fragmented, if the client allows it
     public EtcdWatch(
             WatchHub hub, ReplicatedStore store, ResponseHeaders headers, int fragmentBytesMax) {
         this.hub = hub;

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 
-/// Ends calls with the header `hasleader: true` when this member knows no leader. Their clients
-/// then try another member.
+/// Fails calls with the header `hasleader: true` when this member has no leader. Their clients then
+/// try another member.
 public final class LeaderRequirement implements ServerInterceptor {
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -23,14 +23,14 @@ public final class LeaderRequirement implements ServerInterceptor {
     private final BooleanSupplier hasLeader;
     private final Set<ServerCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
 
-    /// Since when there is no leader, of `System.nanoTime`. Of the clock's thread.
+    /// The `System.nanoTime` at which the leader was lost. Confined to the scheduler's thread.
     private long lostSince;
 
     private boolean isLost;
 
-    /// @param hasLeader does this member know a leader?
-    /// @param patienceNanos how long streams continue without a leader, so that an election does
-    ///   not end them
+    /// @param hasLeader whether this member knows a leader
+    /// @param graceNanos how long streams survive without a leader, so that an election does not
+    ///   end them
     public LeaderRequirement(
             BooleanSupplier hasLeader, long patienceNanos, ScheduledExecutorService clock) {
         this.hasLeader = hasLeader;
@@ -67,7 +67,7 @@ public final class LeaderRequirement implements ServerInterceptor {
         }
     }
 
-    /// Tells when a call is over.
+    /// Runs a callback when the call ends.
     private static final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
         private final Runnable onEnd;
 

@@ -7,7 +7,7 @@ import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
-/// Converts failures of etcd's membership service. Its clients look for these messages.
+/// Converts failures of etcd's membership service. Its clients match on these messages.
 final class MemberErrors {
     static final Status BAD_URLS = etcd(Status.INVALID_ARGUMENT, "given member URLs are invalid");
     static final Status URL_EXISTS = etcd(Status.FAILED_PRECONDITION, "Peer URLs already exists");

@@ -21,26 +21,26 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/// Answers a range in pieces, all of one revision. Each is read when the client is ready for it, so
-/// that neither side ever has more than a piece in memory.
+/// Streams a range in chunks, all at one revision. Each chunk is read when the client is ready for
+/// it, so neither side holds more than one in memory.
 final class RangeStream {
     private static final int FIRST_KEYS = 10;
 
-    /// Pieces are made larger or smaller until they have about so many bytes.
+    /// The target chunk size, to which the number of keys per chunk adapts.
     private static final long PIECE_BYTES = 1 << 20;
 
     private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads;
     private final ResponseHeaders headers;
     private final ServerStream<RangeStreamResponse> client;
 
-    // Guarded by this: the client may be ready, or leave, while a piece is read.
+    // Guarded by this: the client may become ready, or disconnect, while a chunk is being read.
     private RangeQuery rest;
     private long pieceKeys = FIRST_KEYS;
     private @Nullable StoreResult first;
     private boolean isReading;
     private boolean isOver;
 
-    /// @param query in the order of the keys, and without a filter
+    /// @param query in key order, without a filter
     RangeStream(
             BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads,
             ResponseHeaders headers,
@@ -62,7 +62,8 @@ final class RangeStream {
         isOver = true;
     }
 
-    /// Once a piece has been read here, this member has what the others are read from.
+    /// After the first chunk, this member has applied the revision, so the rest can be read
+    /// locally.
     private void readNext(Consistency consistency) {
         RangeQuery next;
         synchronized (this) {
@@ -89,7 +90,7 @@ final class RangeStream {
                                 }));
     }
 
-    /// Much larger values can follow than before, so that fewer of them fit into a piece.
+    /// Reduces the chunk size after the values have turned out much larger than before.
     ///
     /// @return false if a single key was too large
     private synchronized boolean shrink() {

@@ -4,10 +4,10 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.ResponseHeader;
 
-/// Creates the header of every answer.
+/// Creates the header of every response.
 ///
-/// @param cluster the id of the cluster
-/// @param member the id of this member
+/// @param cluster the cluster id
+/// @param member this member's id
 public record ResponseHeaders(long cluster, MemberId member) {
     /// The header of a response of the store.
     ResponseHeader of(StoreResult answer) {
@@ -23,7 +23,7 @@ public record ResponseHeaders(long cluster, MemberId member) {
                 .build();
     }
 
-    /// The header of an answer without a revision.
+    /// The header of a response without a revision.
     ResponseHeader of(long term) {
         return of(term, 0);
     }

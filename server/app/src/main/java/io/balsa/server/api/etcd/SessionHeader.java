@@ -13,16 +13,15 @@ import io.grpc.StatusException;
 
 import org.jspecify.annotations.Nullable;
 
-/// Lets clients number the writes of etcd's key-value service in the header `balsa-once-bin`, which
-/// contains a message [IdempotencyKey]. A write with a number is applied once, however often it is
-/// sent.
+/// Lets clients attach an [IdempotencyKey] to writes of etcd's key-value service, in the header
+/// `balsa-once-bin`. Such a write is applied exactly once, however often it is retried.
 public final class SessionHeader {
     private static final Metadata.Key<byte[]> HEADER =
             Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     private SessionHeader() {}
 
-    /// The number of a write; null if it has none.
+    /// The idempotency key of a write; null if it has none.
     static @Nullable IdempotencyToken number(Metadata headers) throws StatusException {
         var once = headers.get(HEADER);
         try {
@@ -33,7 +32,8 @@ public final class SessionHeader {
                                     .parseFrom(once));
         } catch (InvalidProtocolBufferException malformed) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("balsa: the header balsa-once-bin contains no message Once")
+                    .withDescription(
+                            "balsa: the header balsa-once-bin is not a valid IdempotencyKey")
                     .asException();
         }
     }

@@ -15,8 +15,8 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// Sends a snapshot part by part, as fast as its client reads. That must not take for ever, because
-/// the state of the moment stays in memory.
+/// Streams a snapshot as fast as its client reads. The client must sustain a minimum rate, because
+/// the snapshot pins a point-in-time view in memory.
 final class SnapshotSender extends OutputStream {
     private static final int PART_BYTES = 1 << 16;
 
@@ -42,10 +42,10 @@ final class SnapshotSender extends OutputStream {
         notifyAll();
     }
 
-    /// Sends everything. Waits for the client: call it on a virtual thread.
+    /// Sends the whole snapshot. Blocks on the client, so call it on a virtual thread.
     void send(SnapshotWriter snapshot) {
         try {
-            startNanos = System.nanoTime(); // The time for sorting is not the client's fault.
+            startNanos = System.nanoTime(); // Sorting does not count against the client.
             leftBytes = snapshot.bytes();
             var parts = new BufferedOutputStream(this, PART_BYTES);
             snapshot.writeTo(parts);
@@ -83,7 +83,7 @@ final class SnapshotSender extends OutputStream {
         while (!client.isReady()) {
             var left = startNanos + allowed - System.nanoTime();
             if (client.isCancelled() || left <= 0) {
-                throw new IOException("balsa: the client reads the snapshot too slowly");
+                throw new IOException("balsa: the client is reading the snapshot too slowly");
             }
             try {
                 NANOSECONDS.timedWait(this, left);

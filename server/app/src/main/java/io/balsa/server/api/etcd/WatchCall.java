@@ -41,7 +41,7 @@ final class WatchCall implements WatchClient {
     /// A larger request counts as memory of its stream until the next one arrives.
     private static final int FREE_BYTES = 1 << 10;
 
-    /// The smallest key there is.
+    /// The smallest possible key.
     private static final Bytes FIRST_KEY = Bytes.owning(new byte[1]);
 
     private final ServerCall<?, EncodedResponse> call;
@@ -51,10 +51,10 @@ final class WatchCall implements WatchClient {
     /// Sends the responses; null if the client is in this process.
     private final @Nullable MessageBatches batches;
 
-    /// Must the hub be told when the connection is ready?
+    /// Whether the hub must be notified when the connection becomes ready.
     private volatile boolean isPaused;
 
-    /// Must the next request be read when the connection is ready?
+    /// Whether the next request must be read when the connection becomes ready.
     private final AtomicBoolean isRequestPaused = new AtomicBoolean();
 
     private @Nullable WatchStream stream;
@@ -66,7 +66,7 @@ final class WatchCall implements WatchClient {
         this.batches = MessageBatches.of(call, this::goOn);
     }
 
-    /// Starts to serve a call. Each of its requests passes the pipeline.
+    /// Starts serving a call. Each of its requests goes through the pipeline.
     static ServerCall.Listener<EncodedRequest<WatchRequest>> begin(
             ServerCall<?, EncodedResponse> call,
             WatchResponses responses,
@@ -208,7 +208,7 @@ final class WatchCall implements WatchClient {
         private final Pipeline pipeline;
         private final Call caller;
 
-        /// Does the request in progress create a watch? The next one is read only after it.
+        /// Whether the request in progress creates a watch. The next request is read only after it.
         private volatile boolean isCreating;
 
         Requests(WatchStream stream, Pipeline pipeline, Call caller) {
@@ -224,7 +224,7 @@ final class WatchCall implements WatchClient {
                 onFailure(
                         RequestFailure.dropped(
                                 FailureCategory.OVERLOADED,
-                                "too many large requests of streams are in progress"));
+                                "too many large stream requests are in progress"));
                 return;
             }
 
@@ -261,8 +261,7 @@ final class WatchCall implements WatchClient {
                 stream.reject("etcdserver: " + problem.message());
             } else {
                 stream.close();
-                // Clients resume their watches after UNAVAILABLE, and give them up after other
-                // errors.
+                // Clients resume their watches after UNAVAILABLE, but give up after other errors.
                 var status = EtcdErrors.exception(failure).getStatus();
                 close(
                         status.getCode() == Status.Code.RESOURCE_EXHAUSTED

@@ -33,17 +33,17 @@ public final class WatchResponses {
     private long headerTerm = -1;
     private byte[] header = {};
 
-    /// @param term the term of this member
-    /// @param fragmentBytesMax larger responses are split, for clients that want that
+    /// @param term this member's term
+    /// @param fragmentBytesMax larger responses are fragmented, if the client allows it
     WatchResponses(ResponseHeaders headers, LongSupplier term, int fragmentBytesMax) {
         this.headers = headers;
         this.term = term;
         this.fragmentBytesMax = fragmentBytesMax;
     }
 
-    /// An event, as it is in every response.
+    /// Encodes an event for sharing between responses.
     ///
-    /// @param previous add what the key was before
+    /// @param previous whether to include the previous key-value
     public static byte[] encode(KeyChange change, boolean previous) {
         var event = Event.newBuilder().setKv(EtcdMessages.keyValue(change.keyValue()));
         if (change.isDelete()) {
@@ -58,7 +58,7 @@ public final class WatchResponses {
 
     /// A response without events.
     ///
-    /// @param revision of the store
+    /// @param revision the store revision
     EncodedResponse of(long revision, WatchResponse.Builder response) {
         return new EncodedResponse(List.of(header(revision), bytes(response)));
     }
@@ -102,7 +102,7 @@ public final class WatchResponses {
         return new EncodedResponse(parts);
     }
 
-    /// Without a builder, because each response has one of its own.
+    /// Avoids a builder, because this is encoded for every response.
     private static byte[] id(long watchId) {
         var field =
                 new byte

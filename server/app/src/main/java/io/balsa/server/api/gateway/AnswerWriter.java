@@ -16,25 +16,26 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
-/// Writes the answers of a gRPC method as JSON. Names are those in the .proto files, and default
-/// values are omitted, as in etcd.
+/// Writes the responses of a gRPC method as JSON. As in etcd, field names are those of the .proto
+/// files, and default values are omitted.
 ///
-/// @param type the type of the answers
+/// @param type the response type
 record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     private static final int SMALL_BYTES_MAX = 16 << 10;
 
     private static final JsonFormat.Printer JSON =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-    /// @throws IllegalArgumentException if the answers are not protobuf's
+    /// @throws IllegalArgumentException if the responses are not protobuf messages
     static <A> AnswerWriter<A> of(MethodDescriptor<?, A> method) {
         if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
             return new AnswerWriter<>(method, schema.getMethodDescriptor().getOutputType());
         }
-        throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
+        throw new IllegalArgumentException("no JSON mapping for " + method.getFullMethodName());
     }
 
-    /// A response as JSON in UTF-8. A worker writes a large one, in the caller's turn.
+    /// Encodes a response as UTF-8 JSON. A large one is encoded by a worker, at the caller's
+    /// expense.
     CompletableFuture<byte[]> json(A answer, CallerContext caller) {
         return size(answer) > SMALL_BYTES_MAX
                 ? caller.encode(() -> encoded(answer))

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Gateway {
     private static final String PATH = "path";
 
-    /// Clients cut the versions at the dots and expect numbers.
+    /// Clients split the versions at the dots and expect numbers.
     private static final HttpResponse VERSION =
             Json.response(
                     200,
@@ -41,7 +41,7 @@ public final class Gateway {
 
     private final Map<String, GatewayMethod<?, ?>> methods;
 
-    /// @param services methods without a path of etcd's are not served
+    /// @param services only methods for which etcd has a path are served
     public Gateway(List<BindableService> services) {
         this.methods =
                 services.stream()
@@ -55,7 +55,7 @@ public final class Gateway {
         return method.getMethodDescriptor().getFullMethodName();
     }
 
-    /// Adds the routes. The second version is how etcd 3.3 called this API.
+    /// Adds the routes. `/v3beta` is the prefix of etcd 3.3.
     public void addTo(HttpApi api) {
         HttpApi.Route route = http -> Request.of(read(http)::start);
         api.withErrors(Gateway::dropped)
@@ -71,10 +71,9 @@ public final class Gateway {
     /// A call whose messages have been read.
     @FunctionalInterface
     public interface PreparedCall {
-        /// Calls the method, which passes the pipeline like any other call of it. Must run on the
-        /// event loop.
+        /// Calls the method, through the pipeline like a gRPC call. Must run on the event loop.
         ///
-        /// @param caller pays for large responses
+        /// @param caller is charged for large responses
         CompletableFuture<HttpResponse> start(CallerContext caller);
     }
 
@@ -83,7 +82,7 @@ public final class Gateway {
         var path = request.variable(PATH);
         var name = names.get(path);
         if (name == null) {
-            return refusal(Status.NOT_FOUND, "etcd's API has nothing at /v3/" + path);
+            return refusal(Status.NOT_FOUND, "the etcd API has no path /v3/" + path);
         }
         var method = methods.get(name);
         if (method == null) {

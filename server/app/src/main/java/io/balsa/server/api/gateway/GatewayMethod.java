@@ -24,23 +24,24 @@ import java.util.regex.Pattern;
 record GatewayMethod<Q, A>(
         ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> answers) {
 
-    /// Headers that begin with this become headers of the gRPC call, without it.
+    /// Headers with this prefix become gRPC metadata, without the prefix.
     private static final String METADATA = "grpc-metadata-";
 
-    /// The most messages in the request of a stream. They wait while the client reads no answers.
+    /// The maximum number of messages in a streaming request. They stay queued while the client is
+    /// not reading responses.
     private static final int MESSAGES_MAX = 1_000;
 
     private static final Status TOO_MANY_STREAMS =
             Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: too many streams and clients that wait for locks"
+                    "balsa: too many open streams and lock waiters"
                             + " (limits.request_heap_percent): use another member");
 
     private static final String AUTHORIZATION = "authorization";
 
-    /// The names that gRPC allows for a header with text.
+    /// The names that gRPC allows for ASCII metadata.
     private static final Pattern NAME = Pattern.compile("[0-9a-z_.-]+(?<!-bin)");
 
-    /// @throws IllegalArgumentException if the messages of the method are not protobuf's
+    /// @throws IllegalArgumentException if the method does not use protobuf messages
     static <Q, A> GatewayMethod<Q, A> of(ServerMethodDefinition<Q, A> definition) {
         var method = definition.getMethodDescriptor();
         if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
@@ -48,7 +49,7 @@ record GatewayMethod<Q, A>(
                     DynamicMessage.getDefaultInstance(schema.getMethodDescriptor().getInputType());
             return new GatewayMethod<>(definition, empty, AnswerWriter.of(method));
         }
-        throw new IllegalArgumentException("no JSON for " + method.getFullMethodName());
+        throw new IllegalArgumentException("no JSON mapping for " + method.getFullMethodName());
     }
 
     /// Reads the messages of a call.
@@ -78,7 +79,7 @@ record GatewayMethod<Q, A>(
         var messages = RequestReader.read(http.body(), emptyRequest);
         if (definition.getMethodDescriptor().getType().clientSendsOneMessage()) {
             if (messages.size() > 1) {
-                throw new BadRequest("there is something after the end of the JSON object");
+                throw new BadRequest("unexpected content after the JSON object");
             } else if (messages.isEmpty()) {
                 messages = List.of(emptyRequest);
             }

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// The paths that etcd gives to the methods of its services.
 final class GatewayPaths {
-    /// A method, and its paths below `/v3/`. Some have another one from earlier versions of etcd.
+    /// Each method with its paths below `/v3/`. Some have an alias from earlier etcd versions.
     private static final String TABLE =
             """
             etcdserverpb.KV/Range                        kv/range

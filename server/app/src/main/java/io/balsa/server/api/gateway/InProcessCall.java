@@ -21,10 +21,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A call of a gRPC service in this process, for a client without gRPC. The service gets its events
-/// on the event loop of the HTTP connection, one after the other.
+/// An in-process call of a gRPC service, on behalf of an HTTP client. The service receives its
+/// events serially, on the event loop of the HTTP connection.
 final class InProcessCall<Q, A> extends ServerCall<Q, A> {
-    /// Receives the answers of the service.
+    /// Receives the service's responses.
     interface Client<A> {
         /// The response to the HTTP request.
         CompletionStage<HttpResponse> response();
@@ -32,7 +32,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         /// Called before everything else.
         default void onStart(Service service) {}
 
-        /// May the service send more now? If not, it waits until the client resumes it.
+        /// Whether the service may send more now. If not, it waits until the client resumes it.
         default boolean isReady() {
             return true;
         }
@@ -42,7 +42,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         /// The service has ended the call. Nothing follows.
         void onEnd(Status status);
 
-        /// The connection has ended before the call.
+        /// The connection closed before the call ended.
         default void onLost() {}
     }
 
@@ -51,7 +51,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         /// The client is ready again.
         void resume();
 
-        /// The client wants no more answers.
+        /// The client wants no more responses.
         void cancel();
     }
 
@@ -61,14 +61,14 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     private final Client<A> client;
     private final Context memory;
 
-    /// How many requests the service has asked for and not got.
+    /// The service's outstanding demand for requests.
     private final AtomicInteger wanted = new AtomicInteger();
 
     private final AtomicBoolean isOver = new AtomicBoolean();
     private volatile boolean isCancelled;
     private volatile ServerCall.@Nullable Listener<Q> service;
 
-    /// Was the service told that no more requests follow? Used by the event loop only.
+    /// Whether the service has been told that no more requests follow. Confined to the event loop.
     private boolean isComplete;
 
     /// @param requests everything that the client sends
@@ -120,7 +120,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         return !isOver.get() && !isCancelled;
     }
 
-    /// Passes on the requests that the service has asked for.
+    /// Delivers the requests that the service has demanded.
     private void deliver() {
         while (service != null && isActive() && !requests.isEmpty() && wanted.get() > 0) {
             wanted.decrementAndGet();
@@ -133,7 +133,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    /// The service still ends the call. Until then, its request takes up memory.
+    /// The service still has to close the call. Until then, its request holds memory.
     private void onCancel() {
         if (service != null && isActive()) {
             isCancelled = true;

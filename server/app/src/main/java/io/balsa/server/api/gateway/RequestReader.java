@@ -29,14 +29,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// Reads protobuf messages from JSON, and says where something is wrong.
+/// Reads protobuf messages from JSON, and reports the position of errors.
 ///
-/// Like etcd, it takes names as in the .proto files and in camel case, numbers as text, enums by
-/// name and number, and ignores unknown fields. Protobuf's own `JsonFormat` also takes what is no
-/// JSON, and does not say which field is wrong.
+/// Like etcd, it accepts field names as in the .proto files or in camel case, numbers as strings,
+/// and enums by name or number, and it ignores unknown fields. Protobuf's own `JsonFormat` also
+/// accepts invalid JSON, and does not say which field is wrong.
 final class RequestReader {
-    /// The most fields, values and brackets in a request. A transaction with 10,000 operations has
-    /// fewer. Many empty messages would take up much more memory than their JSON.
+    /// The maximum number of tokens in a request; a transaction with 10,000 operations has fewer.
+    /// Many empty messages would take much more memory than their JSON.
     private static final int TOKENS_MAX = 200_000;
 
     private static final int DEPTH_MAX = 100;
@@ -110,7 +110,7 @@ final class RequestReader {
         var choice = field.getContainingOneof();
         if (choice != null && message.hasOneof(choice)) {
             throw wrong(
-                    "left out, because \"%s\" is there"
+                    "omitted, because \"%s\" is set"
                             .formatted(message.getOneofFieldDescriptor(choice).getName()));
         }
         if (!field.isRepeated()) {
@@ -154,7 +154,7 @@ final class RequestReader {
                 return value;
             }
         } catch (NumberFormatException _) {
-            // It is no number, or has too many digits.
+            // Not a number, or too many digits.
         }
         throw wrong("an integer from %d to %d".formatted(min, max));
     }
@@ -167,7 +167,8 @@ final class RequestReader {
         }
     }
 
-    /// Many languages cannot express 64 bits as a number in JSON, so text is also accepted.
+    /// Many languages cannot represent 64-bit integers as JSON numbers, so strings are accepted
+    /// too.
     private String digits() throws IOException, BadRequest {
         return json.currentToken() == JsonToken.VALUE_NUMBER_INT
                 ? json.getText()
@@ -189,7 +190,7 @@ final class RequestReader {
         return json.getText();
     }
 
-    /// Half of a surrogate pair has no UTF-8, and would become a question mark.
+    /// An unpaired surrogate cannot be encoded as UTF-8, and would become a question mark.
     private String string() throws IOException, BadRequest {
         var text = text("a string");
         if (!UTF_8.newEncoder().canEncode(text)) {
@@ -224,7 +225,7 @@ final class RequestReader {
         return known;
     }
 
-    /// The current value is not what its field needs.
+    /// The error for a value that does not fit its field.
     private BadRequest wrong(String expected) {
         var place = json.currentTokenLocation();
         var name = json.getParsingContext().pathAsPointer().toString();

@@ -23,30 +23,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The response to a call with any number of answers. Each is one line, as in
-/// `{"result":{"created":true}}`, and one chunk, because some clients parse each chunk by itself.
+/// The HTTP response to a server-streaming call. Each message is one line, such as
+/// `{"result":{"created":true}}`, and one chunk, because some clients parse each chunk separately.
 ///
-/// The HTTP status is sent with the first answer, so a call that fails at once gets that of its
-/// error.
+/// The HTTP status is sent with the first message, so a call that fails immediately gets the status
+/// of its error.
 final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private static final UnexpectedErrorLog UNEXPECTED =
             new UnexpectedErrorLog(LoggerFactory.getLogger(ResponseStream.class));
 
-    /// If more waits to become JSON, the service has to wait.
+    /// The backlog of unencoded messages at which the service must wait.
     private static final int PENDING_BYTES_MAX = 64 << 10;
 
-    /// A client repeats a stream when the member is unavailable, and gives up after other failures.
+    /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
     private static final Status NO_MEMORY =
             Status.UNAVAILABLE.withDescription(
-                    "answers that wait to be read take up all memory that they may"
-                            + " (limits.response_heap_percent): ask again soon, or another member");
+                    "unread responses have exhausted their memory budget"
+                            + " (limits.response_heap_percent): retry later, or use another"
+                            + " member");
 
     private static final byte[] BEFORE = "{\"result\":".getBytes(US_ASCII);
     private static final byte[] AFTER = "}\n".getBytes(US_ASCII);
 
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
 
-    /// The body, as soon as the client gets the head of the response.
+    /// Completes once the response head has been written.
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
     private final AnswerWriter<A> answers;
@@ -56,7 +57,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private volatile boolean isServiceWaiting;
     private volatile @Nullable Service service;
 
-    /// The last step of sending. Each step begins when the one before it has ended.
+    /// The tail of the chain of send steps, which run one after the other.
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     /// Used by these steps only.
@@ -83,7 +84,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         body.complete(output);
     }
 
-    /// The connection has ended. Nobody waits for its body any more.
+    /// The connection has closed, so the body is no longer needed.
     @Override
     public void onLost() {
         body.cancel(false);
@@ -112,7 +113,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         }
     }
 
-    /// A message counts as the client's memory while it waits to become JSON.
+    /// A message is charged to the client while it waits to be encoded.
     @Override
     public void onMessage(A message) {
         var bytes = answers.size(message);
@@ -168,9 +169,9 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         then(step, () -> {});
     }
 
-    /// JSON is not created on the threads of the services.
+    /// Keeps JSON encoding off the services' threads.
     ///
-    /// @param cleanup runs also if the step is skipped or fails
+    /// @param cleanup runs even if the step is skipped or fails
     private synchronized void then(Runnable step, Runnable cleanup) {
         last =
                 last.thenRunAsync(() -> run(step), Thread::startVirtualThread)
@@ -184,13 +185,13 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         try {
             step.run();
         } catch (CancellationException _) {
-            isOver = true; // The client has left meanwhile.
+            isOver = true; // The client has disconnected.
         } catch (RuntimeException failure) {
             requireNonNull(service).cancel();
             if (FailureCauses.of(failure) instanceof RequestFailure dropped) {
                 end(GatewayErrors.dropped(dropped));
             } else {
-                UNEXPECTED.log("could not send an answer as JSON", failure);
+                UNEXPECTED.log("could not send a response as JSON", failure);
                 end(CallErrorInterceptor.BUG);
             }
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// The response to a call with one answer.
+/// The HTTP response to a unary call.
 final class SingleResponse<A> implements InProcessCall.Client<A> {
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AnswerWriter<A> answers;
@@ -31,7 +31,7 @@ final class SingleResponse<A> implements InProcessCall.Client<A> {
         answer = message;
     }
 
-    /// JSON is not created on the thread that applies commands.
+    /// Keeps JSON encoding off the apply thread.
     @Override
     public void onEnd(Status status) {
         var message = answer;

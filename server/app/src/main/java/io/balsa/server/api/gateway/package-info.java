@@ -1,7 +1,7 @@
-/// etcd's HTTP API: the calls of its gRPC services as JSON.
+/// etcd's JSON gateway: its gRPC services over HTTP.
 ///
-/// Start with [Gateway]. Both APIs use the same services, so they cannot differ in what a call
-/// does.
+/// Start with [Gateway]. The gateway calls the same services as gRPC, so the two cannot differ in
+/// behavior.
 @NullMarked
 package io.balsa.server.api.gateway;
 

@@ -5,8 +5,8 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 
-/// `{"error":"…"}` with a status for the kind of failure. If the request was accepted first, also
-/// says whether it may have been carried out.
+/// `{"error":"…"}` with a status for the kind of failure. If the request had been accepted, it also
+/// says whether it may have been applied.
 final class KeyErrors {
 
     private KeyErrors() {}

@@ -22,18 +22,18 @@ import java.util.Base64;
 import java.util.List;
 
 /// `POST /storage/search` with `{"prefix":"YXBwLw==","text":"eA==","values":true}`, in Base64: the
-/// keys that begin with `prefix` and contain `text` behind it, or whose value does. A local read.
+/// keys with `prefix` whose remainder, or optionally value, contains `text`. A local read.
 ///
-/// An answer takes a fraction of a second, however many keys there are. The next one goes on `from`
-/// where it ended.
+/// Each request takes a fraction of a second, however many keys there are. The next request resumes
+/// with `from`.
 record KeySearch(ReplicatedStore store) implements HttpApi.Route {
     private static final int FOUND_MAX = 200;
     private static final int FOUND_BYTES_MAX = 1 << 20;
 
-    /// What one request covers.
+    /// The bytes that one request scans.
     private static final long BYTES_MAX = 64 << 20;
 
-    /// What passing a key-value costs, in bytes that could be searched meanwhile.
+    /// The fixed cost of visiting a key-value, in equivalent bytes searched.
     private static final int PAIR_BYTES = 100;
 
     @Override

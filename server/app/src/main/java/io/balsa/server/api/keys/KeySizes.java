@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// `POST /storage/sizes` with `{"prefixes":["YXBwLw=="]}`, in Base64: how many keys begin with each
-/// prefix, and how many bytes these keys and their values have. The answer has the form
+/// `POST /storage/sizes` with `{"prefixes":["YXBwLw=="]}`, in Base64: the number of keys with each
+/// prefix, and the total size of those keys and their values. The response has the form
 /// `{"sizes":[{"keys":2,"bytes":31}]}`. A local read, which is cheap for any number of keys.
 record KeySizes(ReplicatedStore store) implements HttpApi.Route {
     private static final int PREFIXES_MAX = 1_000;
@@ -43,7 +43,7 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
         fields.finish();
         if (!prefixes.isArray() || prefixes.size() > PREFIXES_MAX) {
             throw new BadRequest(
-                    "\"prefixes\" must be a list of at most %d texts".formatted(PREFIXES_MAX));
+                    "\"prefixes\" must be a list of at most %d strings".formatted(PREFIXES_MAX));
         }
         var ranges = new ArrayList<KeyRange>();
         for (var prefix : prefixes) {
@@ -51,7 +51,7 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
                 var bytes = Base64.getDecoder().decode(prefix.asText());
                 ranges.add(bytes.length == 0 ? KeyRange.ALL : KeyRange.prefix(Bytes.owning(bytes)));
             } catch (IllegalArgumentException _) {
-                throw new BadRequest("\"prefixes\" must be in Base64, unlike " + prefix);
+                throw new BadRequest("\"prefixes\" must be in Base64, not " + prefix);
             }
         }
         return ranges;

@@ -7,15 +7,15 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Request;
 
-/// `GET /leases`: how many leases there are, and the first ones with their times and first keys, in
-/// Base64. With etcd's API, each lease would be a request.
+/// `GET /leases`: the number of leases, and the first ones with their TTLs and first keys, in
+/// Base64. The etcd API would need one request per lease.
 record LeaseList(Leases leases) implements HttpApi.Route {
     private static final int LEASES_MAX = 500;
     private static final int KEYS_MAX = 10;
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
-        // One key more shows that there are more.
+        // One extra key reveals whether there are more.
         return leases.summary(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
     }
 

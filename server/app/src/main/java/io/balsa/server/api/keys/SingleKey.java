@@ -30,7 +30,7 @@ record SingleKey(StoreRequests requests) {
         return switch (request.parameter("consistency").orElse("linearizable")) {
             case "linearizable" -> Consistency.LINEARIZABLE;
             case "local" -> Consistency.LOCAL;
-            default -> throw new BadRequest("consistency is linearizable or local");
+            default -> throw new BadRequest("consistency must be linearizable or local");
         };
     }
 

@@ -17,7 +17,7 @@ final class SubstringSearch {
         }
     }
 
-    /// Does the pattern occur in `text`, at `from` or later?
+    /// Whether the pattern occurs in `text` at or after `from`.
     boolean occursIn(byte[] text, int from) {
         var matched = 0;
         for (var i = from; i < text.length && matched < pattern.length; i++) {

@@ -12,8 +12,9 @@ import io.balsa.server.telemetry.metrics.RevisionTimes.Span;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `POST /storage/times` with `{"revisions":[3]}`: when each revision was made, as far as this
-/// member remembers. The answer has the form `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
+/// `POST /storage/times` with `{"revisions":[3]}`: the approximate time of each revision, as
+/// recorded by this member. The response has the form
+/// `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
 record TimesOfRevisions(RevisionTimes times) implements HttpApi.Route {
     private static final int REVISIONS_MAX = 1_000;
 

@@ -1,4 +1,4 @@
-/// Routes for single keys, with values of any bytes.
+/// Routes for keys with binary values, and the queries that the console needs.
 ///
 /// Start with [KeyRoutes].
 @NullMarked

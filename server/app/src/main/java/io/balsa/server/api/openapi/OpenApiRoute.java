@@ -19,7 +19,7 @@ public final class OpenApiRoute implements HttpHandler {
     private static byte[] document() {
         try (var in = OpenApiRoute.class.getResourceAsStream(DOCUMENT)) {
             if (in == null) {
-                throw new IllegalStateException("the jar of the server has no " + DOCUMENT);
+                throw new IllegalStateException("missing class path resource " + DOCUMENT);
             }
             return in.readAllBytes();
         } catch (IOException failure) {

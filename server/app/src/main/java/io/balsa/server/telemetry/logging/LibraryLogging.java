@@ -13,15 +13,15 @@ import java.util.logging.Logger;
 public final class LibraryLogging {
     private LibraryLogging() {}
 
-    /// Passes log lines of libraries from `java.util.logging` to SLF4J. Call it first, in a program
-    /// that only runs a member.
+    /// Routes the libraries' `java.util.logging` output to SLF4J. Call it first, and only in an
+    /// application that does nothing but run a member.
     public static void install() {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         Logger.getLogger("").addHandler(new Bridge());
     }
 
-    /// Reduces warnings to one line, and to one a minute for each class, because clients can make
-    /// gRPC log a stack trace a thousand times a second.
+    /// Reduces warnings to one line, and to one per minute for each class, because clients can make
+    /// gRPC log thousands of stack traces per second.
     private static final class Bridge extends SLF4JBridgeHandler {
         private final RateLimitedLog rateLimitedLog =
                 RateLimitedLog.everyMinute(LoggerFactory.getLogger(LibraryLogging.class));

@@ -2,7 +2,7 @@ package io.balsa.server.telemetry.logging;
 
 import io.balsa.raft.transport.PrintableText;
 
-/// Makes text from outside safe for terminals.
+/// Makes untrusted text safe for terminals.
 public final class TerminalSafeText {
     private TerminalSafeText() {}
 

@@ -9,12 +9,12 @@ import ch.qos.logback.classic.util.DefaultJoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
-/// Logs what an operator needs to the console, in a program that configures no logging of its own.
-/// Logback would otherwise show everything that any library says.
+/// Configures console logging suitable for operators, unless the application configures logging
+/// itself. Logback's default would print every library's debug output.
 ///
-/// This is no `logback.xml` at the top of the module, because that would win over the configuration
-/// of a program with Spring Boot. Logback asks this before it looks for a configuration, so this
-/// lets it look first.
+/// This is not a top-level `logback.xml`, because that would override the configuration of a Spring
+/// Boot application. Logback calls this class before it searches for a configuration file, so this
+/// class runs that search first.
 public final class UsualLogging extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {
@@ -29,7 +29,7 @@ public final class UsualLogging extends ContextAwareBase implements Configurator
             configurator.doConfigure(requireNonNull(getClass().getResource("logback.xml")));
             return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
         } catch (JoranException broken) {
-            addError("the usual configuration cannot be read", broken);
+            addError("cannot read the default logging configuration", broken);
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
     }

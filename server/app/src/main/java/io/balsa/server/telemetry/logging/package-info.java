@@ -1,4 +1,4 @@
-/// The format of log lines. Text from outside cannot forge one.
+/// The log format. Untrusted text cannot forge a log line.
 ///
 /// Logback creates the converters and the encoder by their names in `logback.xml`.
 @NullMarked

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// What the dashboards and alerts of etcd read, under etcd's names and without further labels.
+/// The metrics that etcd's dashboards and alerts use, under etcd's names and without extra labels.
 final class EtcdMetrics implements MultiCollector, AutoCloseable {
     private final RaftNode<?> node;
     private final Supplier<Extent> extent;
@@ -35,8 +35,8 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
     // Only used by listeners to the state.
     private @Nullable MemberId leader;
 
-    /// @param failedWrites their number so far
-    /// @param peers what is exchanged with other members
+    /// @param failedWrites the number of failed writes so far
+    /// @param peers the peer traffic statistics
     /// @param quotaBytes the member's quota; 0 for none
     EtcdMetrics(
             RaftNode<?> node,
@@ -101,7 +101,8 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
                                 .build());
     }
 
-    /// Etcd's alerts compare the size with the quota, so it is what the quota is for.
+    /// etcd's alerts compare the size with the quota, so this reports the size to which the quota
+    /// applies.
     private void addStore(MetricSnapshots.Builder metrics) {
         var bytes = extent.get().sizeBytes();
         metrics.metricSnapshot(gauge("etcd_mvcc_db_total_size_in_bytes", bytes))

@@ -15,7 +15,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 
 import java.util.Locale;
 
-/// The gRPC calls of clients, with the names and labels that servers in Go have, etcd too.
+/// Metrics of client gRPC calls, with the names and labels of Go servers such as etcd.
 record GrpcMetrics(CallCounts calls) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
@@ -51,7 +51,7 @@ record GrpcMetrics(CallCounts calls) implements MultiCollector {
                 counter("etcd_network_client_grpc_sent_bytes", calls.sentBytes()));
     }
 
-    /// The names that Go's library for gRPC metrics gives.
+    /// The label values of go-grpc-prometheus.
     private static String name(MethodType type) {
         return switch (type) {
             case CLIENT_STREAMING -> "client_stream";

@@ -30,7 +30,7 @@ final class HttpMeters implements HttpRoutes.Listener {
         durations.computeIfAbsent(pattern, this::duration).record(Latencies.millis(nanos));
     }
 
-    /// A refused request has no known method or endpoint.
+    /// A rejected request has no known method or endpoint.
     @Override
     public void onRefused(int status) {
         requests.computeIfAbsent(
@@ -40,7 +40,7 @@ final class HttpMeters implements HttpRoutes.Listener {
 
     private Counter counter(Kind kind) {
         return Counter.builder("http_requests")
-                .description("HTTP requests answered")
+                .description("HTTP requests handled")
                 .tag("method", kind.method)
                 .tag("endpoint", kind.endpoint)
                 .tag("status", Integer.toString(kind.status))
@@ -51,7 +51,7 @@ final class HttpMeters implements HttpRoutes.Listener {
         return Latencies.of(
                 registry,
                 "http_request_duration_ms",
-                "from the whole request to its answer",
+                "HTTP request latency, from the complete request to its response",
                 Tags.of("endpoint", endpoint));
     }
 }

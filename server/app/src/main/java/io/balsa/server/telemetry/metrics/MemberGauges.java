@@ -25,21 +25,25 @@ final class MemberGauges {
         bindState(registry, node);
         bindCounters(registry, node);
         gauge(registry, "storage_keys", "keys", () -> extent.get().keys());
-        gauge(registry, "storage_size_bytes", "keys and values", () -> extent.get().bytes());
+        gauge(
+                registry,
+                "storage_size_bytes",
+                "total size of keys and values",
+                () -> extent.get().bytes());
     }
 
     private static void bindState(MeterRegistry registry, RaftNode<?> node) {
-        of(registry, node, "raft_current_term", "the term it is in", RaftState::term);
+        of(registry, node, "raft_current_term", "current Raft term", RaftState::term);
         of(registry, node, "raft_commit_index", "commit index", RaftState::commitIndex);
         of(registry, node, "raft_applied_index", "applied index", RaftState::appliedIndex);
-        of(registry, node, "raft_log_length", "last index", state -> state.lastEntry().index());
+        of(registry, node, "raft_log_length", "last log index", state -> state.lastEntry().index());
         of(registry, node, "storage_log_entries", "entries in the log", MemberGauges::logEntries);
         for (var name : STATES) {
             Gauge.builder(
                             "raft_state",
                             node,
                             member -> RoleNames.name(member.state()).equals(name) ? 1 : 0)
-                    .description("1 for the part that it plays, 0 for the others")
+                    .description("1 for the member's current role, 0 for the others")
                     .tag("state", name)
                     .strongReference(true)
                     .register(registry);

@@ -23,7 +23,7 @@ final class ProcessMemory {
             var _ =
                     GaugeWithCallback.builder()
                             .name("process_resident_memory_bytes")
-                            .help("physical memory of the process")
+                            .help("resident memory size of the process")
                             .callback(gauge -> gauge.call(residentBytes()))
                             .register(registry.getPrometheusRegistry());
         }

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 
-/// Makes metrics for Prometheus from values that are counted elsewhere.
+/// Builds Prometheus metrics from values that are counted elsewhere.
 final class PrometheusValues {
     /// Buckets end at powers of two of nanoseconds, from 0.1 ms to 17 s.
     private static final int BUCKET_BITS_MIN = 17;
@@ -23,7 +23,7 @@ final class PrometheusValues {
         return GaugeSnapshot.builder().name(name).dataPoint(point).build();
     }
 
-    /// The text has `_total` after the name.
+    /// The exposition format appends `_total` to the name.
     static CounterSnapshot counter(String name, long value) {
         return CounterSnapshot.builder().name(name).dataPoint(point(value, Labels.EMPTY)).build();
     }

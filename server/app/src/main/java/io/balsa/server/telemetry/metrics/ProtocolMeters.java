@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Measures elections and answers of followers, on the member's event loop, and passes on what
-/// happens to snapshots.
+/// Measures elections and follower responses on the member's event loop, and forwards snapshot
+/// events.
 final class ProtocolMeters implements Observer {
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -35,7 +35,7 @@ final class ProtocolMeters implements Observer {
                 Latencies.of(
                         registry,
                         "raft_election_latency_ms",
-                        "from standing for election to leading",
+                        "time from starting a campaign to becoming leader",
                         Tags.empty());
     }
 
@@ -49,13 +49,14 @@ final class ProtocolMeters implements Observer {
                     Latencies.of(
                             registry,
                             "raft_replication_latency_ms",
-                            "from sending entries to hearing that they are on the follower's disk",
+                            "time from sending entries until the follower acknowledges them"
+                                    + " as durable",
                             peer));
         }
 
         private static Counter answers(MeterRegistry registry, Tags tags) {
             return Counter.builder("raft_append_entries")
-                    .description("answers of followers to entries")
+                    .description("AppendEntries responses from followers")
                     .tags(tags)
                     .register(registry);
         }
@@ -94,7 +95,8 @@ final class ProtocolMeters implements Observer {
         snapshots.onMerge(merge);
     }
 
-    /// It asks others for votes, or votes for itself, which is enough in a group of one.
+    /// Whether the member requests pre-votes, or votes for itself, which suffices in a
+    /// single-member cluster.
     private boolean isCampaign(Effect effect) {
         return switch (effect) {
             case Effect.Send(_, var message) -> message instanceof Message.RequestPreVote;

@@ -16,10 +16,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/// What a member measured within the last hour, in memory. So there are charts without another
-/// program that collects metrics.
+/// A member's metrics for the last hour, kept in memory, so that the console has charts without an
+/// external collector.
 public final class RecentMetrics {
-    /// An hour.
+
     private static final Logger LOG = LoggerFactory.getLogger(RecentMetrics.class);
 
     static final int SAMPLES = 720;
@@ -31,33 +31,34 @@ public final class RecentMetrics {
     private final List<Series> series = new ArrayList<>();
     private int samples;
 
-    /// @param next measures the time since it was asked before; NaN if there was nothing to measure
-    /// @param values a ring
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    /// @param next measures the interval since its previous call; NaN if there was nothing to
+    ///   measure
+    /// @param values a ring buffer
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Series(String name, DoubleSupplier next, double[] values) {
-        /// An exception would end the clock's task, and all series with it.
+        /// An exception would cancel the scheduled task, and with it all series.
         double measure() {
             try {
                 return next.getAsDouble();
             } catch (RuntimeException e) {
-                LOG.debug("{} cannot be measured", name, e);
+                LOG.debug("could not sample {}", name, e);
                 return Double.NaN;
             }
         }
     }
 
-    /// Measurements at equal distances, the oldest first.
+    /// Evenly spaced samples, oldest first.
     ///
-    /// @param endMillis when the latest were made, in milliseconds since 1970
+    /// @param endMillis the time of the latest sample, in Unix milliseconds
     /// @param series by name; NaN where there was nothing to measure
     public record Recording(long endMillis, long intervalMillis, Map<String, double[]> series) {}
 
-    /// Adds something that has a value at each moment.
+    /// Adds a gauge.
     synchronized void value(String name, DoubleSupplier value) {
         series.add(new Series(name, value, new double[SAMPLES]));
     }
 
-    /// Adds how much a counter grows in a second.
+    /// Adds the per-second rate of a counter.
     void rate(String name, DoubleSupplier counter) {
         value(
                 name,
@@ -74,7 +75,7 @@ public final class RecentMetrics {
                 });
     }
 
-    /// Adds the time in milliseconds within which 99 % of the events of each interval were over.
+    /// Adds the p99 latency of each interval, in milliseconds.
     void percentile(String name, Supplier<Histogram> times) {
         value(
                 name,
@@ -103,7 +104,7 @@ public final class RecentMetrics {
         return Double.NaN;
     }
 
-    /// Measures from now on, until `clock` ends.
+    /// Starts sampling, until `clock` shuts down.
     void start(ScheduledExecutorService clock) {
         var _ = clock.scheduleAtFixedRate(this::sample, 0, INTERVAL_MILLIS, MILLISECONDS);
     }
@@ -115,7 +116,7 @@ public final class RecentMetrics {
         samples++;
     }
 
-    /// Everything that was measured within the hour.
+    /// All samples of the last hour.
     public synchronized Recording recording() {
         var found = new LinkedHashMap<String, double[]>();
         for (var each : series) {

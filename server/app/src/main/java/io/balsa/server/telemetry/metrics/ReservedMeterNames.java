@@ -3,10 +3,10 @@ package io.balsa.server.telemetry.metrics;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Names that dashboards expect, but Prometheus' library does not allow, because it reserves the
-/// endings `_total` and `_created`. Such meters have another name inside.
+/// Names that dashboards expect but the Prometheus client forbids, because it reserves the suffixes
+/// `_total` and `_created`. Such meters are registered under an internal name.
 final class ReservedMeterNames {
-    /// The inner name of each meter, and the outer one.
+    /// Maps each internal name to its exposed name.
     private static final Map<String, String> NAMES =
             Map.of(
                     "storage_keys", "storage_keys_total",
@@ -20,7 +20,7 @@ final class ReservedMeterNames {
 
     private ReservedMeterNames() {}
 
-    /// The text of all meters, with their outer names.
+    /// Replaces the internal names in a scrape with the exposed ones.
     static String restored(String text) {
         return INSIDE.matcher(text).replaceAll(found -> found.group(1) + NAMES.get(found.group(2)));
     }

@@ -11,10 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// When revisions were made, since this member started. Revisions themselves have no time.
+/// The approximate times of the revisions since this member started. Revisions carry no timestamp.
 ///
-/// It knows the latest ones to some seconds, and older ones less exactly, so that its memory has a
-/// limit.
+/// Recent times are accurate to a few seconds. Older ones are coarser, so that memory is bounded.
 public final class RevisionTimes {
     static final int MOMENTS_MAX = 1_024;
 
@@ -23,19 +22,19 @@ public final class RevisionTimes {
     /// In order.
     private final List<Moment> moments = new ArrayList<>();
 
-    /// A revision of the store, with times in milliseconds since 1970.
+    /// A sampled store revision, with times in Unix milliseconds.
     ///
-    /// @param made not later than this
-    /// @param latest there was no later revision yet
+    /// @param made the revision existed by this time
+    /// @param latest it was still the latest revision at this time
     private record Moment(long revision, long made, long latest) {}
 
-    /// A revision was made after one time, and not after another, in milliseconds since 1970.
+    /// The interval in which a revision was created, in Unix milliseconds.
     ///
-    /// @param after 0 if it was before this member remembers anything
+    /// @param after exclusive; 0 if the revision predates this member's samples
     public record Span(long after, long until) {}
 
-    /// Looks at the store from now on, until `clock` ends. The reads are linearizable, because a
-    /// member that is behind would take old revisions for new ones.
+    /// Polls the store until `clock` shuts down. The reads are linearizable, because a lagging
+    /// member would mistake old revisions for new ones.
     void start(ReplicatedStore store, ScheduledExecutorService clock) {
         var _ =
                 clock.scheduleAtFixedRate(
@@ -65,8 +64,8 @@ public final class RevisionTimes {
         }
     }
 
-    /// Forgets the moment whose loss widens an answer the least, in proportion to its age. The
-    /// first one stays: it says what is older than this memory.
+    /// Drops the sample whose loss widens an interval the least, relative to its age. The first
+    /// sample stays, because it marks where the records begin.
     private void forgetOne() {
         var now = moments.getLast().made;
         var chosen = 1;
@@ -82,7 +81,7 @@ public final class RevisionTimes {
         moments.remove(chosen);
     }
 
-    /// When a revision was made that exists.
+    /// The interval in which an existing revision was created.
     public synchronized Span of(long revision) {
         var after = 0L;
         for (var moment : moments) {

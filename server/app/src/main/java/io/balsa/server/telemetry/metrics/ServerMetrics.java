@@ -78,15 +78,15 @@ public final class ServerMetrics implements AutoCloseable {
         return storeMeters;
     }
 
-    /// Measures HTTP answers.
+    /// Measures HTTP responses.
     public HttpRoutes.Listener http() {
         return httpMeters;
     }
 
     /// Adds the meters of a running member.
     ///
-    /// @param peers what it exchanges with other members
-    /// @param quotaBytes its quota for the store; 0 for none
+    /// @param peers its peer traffic statistics
+    /// @param quotaBytes its storage quota; 0 for none
     public void bind(
             RaftNode<LazyResult> node,
             ReplicatedStore replicated,
@@ -118,7 +118,7 @@ public final class ServerMetrics implements AutoCloseable {
         recent.value("heap_bytes", () -> runtime.totalMemory() - runtime.freeMemory());
     }
 
-    /// Remembers measurements of the last hour, and when revisions were made, from now on.
+    /// Starts recording the last hour's metrics and the times of revisions.
     ///
     /// @param clock runs until the member stops
     public void remember(ScheduledExecutorService clock) {
@@ -134,12 +134,12 @@ public final class ServerMetrics implements AutoCloseable {
         return watchStatistics.get().get();
     }
 
-    /// What was measured within the last hour.
+    /// The metrics of the last hour.
     public RecentMetrics recent() {
         return recent;
     }
 
-    /// When revisions were made.
+    /// The approximate times of revisions.
     public RevisionTimes revisionTimes() {
         return revisionTimes;
     }
@@ -148,21 +148,21 @@ public final class ServerMetrics implements AutoCloseable {
     public void bindCalls(CallCounts calls) {
         registry.getPrometheusRegistry().register(new GrpcMetrics(calls));
         FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
-                .description("gRPC calls that clients cancelled")
+                .description("gRPC calls cancelled by clients")
                 .register(registry);
     }
 
     /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and
     /// `watch_events_total`.
     public void bindWatches(Supplier<WatchStatistics> statistics) {
-        watches("watch_streams", "streams of watches", () -> statistics.get().streams());
-        watches("watch_watchers", "watches of keys", () -> statistics.get().watches());
+        watches("watch_streams", "open watch streams", () -> statistics.get().streams());
+        watches("watch_watchers", "active watchers", () -> statistics.get().watches());
         watches(
                 "watch_watchers_behind",
-                "watches that have not shown all changes yet",
+                "watchers that have not caught up with the store",
                 () -> statistics.get().behind());
         FunctionCounter.builder("watch_events", statistics, all -> all.get().events())
-                .description("events shown to watches")
+                .description("events sent to watchers")
                 .register(registry);
         watchStatistics.set(statistics);
     }
@@ -171,21 +171,21 @@ public final class ServerMetrics implements AutoCloseable {
         Gauge.builder(name, value).description(what).strongReference(true).register(registry);
     }
 
-    /// What the newest snapshot consists of, now.
+    /// The current composition of the latest snapshot.
     public SnapshotState snapshots() {
         return snapshotMeters.state();
     }
 
-    /// Adds what the newest snapshot consists of.
+    /// Adds the metrics of the latest snapshot.
     public void bindSnapshots(Supplier<SnapshotChain> chain) {
         snapshotMeters.bind(chain);
     }
 
-    /// Adds `backup_newest_timestamp_seconds`: when the newest backup was made, in seconds since
-    /// 1970; 0 if there is none.
+    /// Adds `backup_newest_timestamp_seconds`: the Unix time of the latest backup; 0 if there is
+    /// none.
     public void bindBackups(ScheduledBackups backups) {
         Gauge.builder("backup_newest_timestamp_seconds", () -> seconds(backups.newest()))
-                .description("when the newest backup was made, in seconds since 1970")
+                .description("Unix time of the latest backup")
                 .strongReference(true)
                 .register(registry);
     }
@@ -194,20 +194,19 @@ public final class ServerMetrics implements AutoCloseable {
         return time == null ? 0 : time.getEpochSecond();
     }
 
-    /// Adds `tls_certificate_expiry_seconds` and `tls_authority_expiry_seconds`: when the
-    /// certificate of a port expires, and the first of its trusted authorities, in seconds since
-    /// 1970.
+    /// Adds `tls_certificate_expiry_seconds` and `tls_authority_expiry_seconds`: the Unix times at
+    /// which a port's certificate, and the earliest of its trusted CAs, expire.
     ///
     /// @param port `client` or `peer`
     public void bindExpiry(String port, Credentials credentials) {
         bindExpiry(
                 "tls_certificate_expiry_seconds",
-                "when the certificate in use expires, in seconds since 1970",
+                "Unix time at which the current certificate expires",
                 port,
                 credentials::expiry);
         bindExpiry(
                 "tls_authority_expiry_seconds",
-                "when the first trusted authority expires, in seconds since 1970",
+                "Unix time at which the earliest trusted CA expires",
                 port,
                 credentials::authorityExpiry);
     }
@@ -225,7 +224,7 @@ public final class ServerMetrics implements AutoCloseable {
         return moment.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
     }
 
-    /// Measures what only the apply thread can. Never completes exceptionally.
+    /// Refreshes the values that only the apply thread can read. Never completes exceptionally.
     public CompletableFuture<Boolean> refresh() {
         var replicated = store.get();
         return replicated == null

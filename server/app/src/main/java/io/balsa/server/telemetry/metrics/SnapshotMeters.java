@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/// What the newest snapshot consists of, and how its merges go.
+/// Metrics of the latest snapshot's composition, and of its merges.
 final class SnapshotMeters {
     private static final String FAILED = "raft_snapshot_merge_failed";
     private static final String SUCCESS = "raft_snapshot_merge_success";
@@ -27,7 +27,10 @@ final class SnapshotMeters {
         this.registry = registry;
         for (var trigger : Trigger.values()) {
             registry.counter(SUCCESS, "trigger", trigger.label());
-            for (var failure : Failure.values()) { // So that the first failure is an increase.
+            for (var failure :
+                    Failure
+                            .values()) { // Registered at zero, so that the first failure shows as
+                                         // an increase.
                 registry.counter(FAILED, failed(trigger, 0, failure));
             }
         }
@@ -65,7 +68,7 @@ final class SnapshotMeters {
         Latencies.of(
                         registry,
                         "raft_snapshot_merge_duration_ms",
-                        "how long merges of the newest snapshot took",
+                        "duration of snapshot merges",
                         labels)
                 .record(Latencies.millis(merge.nanos()));
     }
@@ -78,17 +81,17 @@ final class SnapshotMeters {
         this.chain = chain;
         gauge(
                 "raft_snapshot_checkpoint_size_bytes",
-                "the size of the base of the newest snapshot",
+                "size of the latest snapshot's base",
                 chain,
                 SnapshotChain::baseBytes);
         gauge(
                 "raft_snapshot_delta_chain_length",
-                "how many deltas follow that base",
+                "number of deltas on top of the snapshot base",
                 chain,
                 SnapshotChain::deltas);
         gauge(
                 "raft_snapshot_delta_cumulative_mb",
-                "the size of these deltas, in MiB",
+                "total size of the snapshot deltas, in MiB",
                 chain,
                 now -> now.deltaBytes() / MEGABYTE);
     }

@@ -38,13 +38,13 @@ final class StoreMeters implements RequestListener {
         return counters;
     }
 
-    /// The requests that were answered, and not refused.
+    /// The requests that succeeded.
     double successes(Access access) {
         var counter = successes.get(access);
         return counter == null ? 0 : counter.count();
     }
 
-    /// The writes that were refused, or failed.
+    /// The writes that were rejected or failed.
     long failedWrites() {
         return Math.round(errors(Access.WRITE) + errors(Access.DELETE));
     }

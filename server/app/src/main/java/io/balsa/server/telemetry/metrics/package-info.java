@@ -1,5 +1,5 @@
-/// The metrics of a member for Prometheus. They include the names that dashboards of the OpenRaft
-/// and SurrealKV store use, and those of `raft-micrometer`.
+/// A member's Prometheus metrics. They include the names that dashboards of the OpenRaft and
+/// SurrealKV store use, and those of `raft-micrometer`.
 ///
 /// Start with [ServerMetrics]. docs/operate/metrics.md explains each metric.
 @NullMarked

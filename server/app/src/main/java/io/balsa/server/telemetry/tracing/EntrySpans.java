@@ -30,7 +30,7 @@ final class EntrySpans implements Observer {
     private final TreeMap<Long, Long> commits = new TreeMap<>();
     private long applyBegun;
 
-    /// In nanoseconds since 1970.
+    /// In Unix nanoseconds.
     private record Period(long from, long to) {}
 
     EntrySpans(Tracer tracer, EpochClock clock) {

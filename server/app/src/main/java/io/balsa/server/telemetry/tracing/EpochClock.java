@@ -4,11 +4,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/// Converts times of a member's monotonic clock into dates.
+/// The wall clock for span timestamps.
 final class EpochClock {
     private final Clock clock = Clock.systemUTC();
 
-    /// The present time in nanoseconds since 1970.
+    /// The current time in Unix nanoseconds.
     long now() {
         return ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
     }

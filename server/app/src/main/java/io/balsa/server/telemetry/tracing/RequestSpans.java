@@ -9,8 +9,8 @@ import io.opentelemetry.context.ContextKey;
 
 import org.jspecify.annotations.Nullable;
 
-/// The spans of one request: `received` for all of it, and `answered` from the group's answer to
-/// the client's.
+/// The spans of one request: `received` covers all of it, and `responded` the time from the
+/// cluster's result to the client's response.
 final class RequestSpans {
     private static final ContextKey<RequestSpans> KEY = ContextKey.named("balsa-request");
 
@@ -44,14 +44,14 @@ final class RequestSpans {
         return context.get(KEY);
     }
 
-    /// The group has answered.
+    /// The cluster has returned a result.
     void onAnswer() {
         answered = tracer.spanBuilder("answered").setParent(context()).startSpan();
     }
 
-    /// The client was answered.
+    /// The response has been sent.
     ///
-    /// @param failure why the request failed, in a few words; null for success
+    /// @param failure a short reason if the request failed; null for success
     void end(@Nullable String failure) {
         if (answered != null) {
             answered.end();

@@ -15,13 +15,13 @@ import java.util.Collection;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 
-/// Sends spans to the trace collector. Logs one line when that begins to fail, for another reason,
-/// or to work again.
+/// Sends spans to the trace collector. Logs one line when exporting starts to fail, fails for a new
+/// reason, or recovers.
 final class SpanSender implements SpanExporter {
     private static final Logger LOG = LoggerFactory.getLogger(SpanSender.class);
 
-    /// OpenTelemetry logs a stack trace for each failure. A logger that nobody keeps would forget
-    /// its level.
+    /// OpenTelemetry logs a stack trace for each failure. The reference is kept because a
+    /// garbage-collected logger loses its level.
     private static final java.util.logging.Logger OPENTELEMETRY =
             java.util.logging.Logger.getLogger("io.opentelemetry.exporter.internal.http");
 
@@ -50,7 +50,7 @@ final class SpanSender implements SpanExporter {
             return;
         }
         if (now.equals(NONE)) {
-            LOG.info("the trace collector at {} takes spans again", endpoint);
+            LOG.info("the trace collector at {} accepts spans again", endpoint);
         } else {
             LOG.warn("the trace collector at {} {}: spans are dropped", endpoint, now);
         }
@@ -62,10 +62,10 @@ final class SpanSender implements SpanExporter {
                 return "cannot be reached";
             }
             if (cause instanceof HttpTimeoutException) {
-                return "does not answer in time";
+                return "timed out";
             }
         }
-        return "does not take spans";
+        return "rejects spans";
     }
 
     @Override

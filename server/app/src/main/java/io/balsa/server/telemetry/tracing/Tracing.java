@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 
 /// The spans of one member.
 ///
-/// A write is `received` by a member, `proposed` to the group, `appended`, `committed` and
-/// `applied` on every member, and `answered` by the first one. The command itself carries the trace
-/// context.
+/// A write is `received` by a member, `proposed` to the cluster, `appended`, `committed` and
+/// `applied` on every member, and then `responded` to by the first member. The command itself
+/// carries the trace context.
 public final class Tracing implements AutoCloseable {
-    /// The most spans that wait to be sent. More are dropped and counted by OpenTelemetry.
+    /// The capacity of the export queue. OpenTelemetry drops and counts further spans.
     private static final int QUEUED_SPANS_MAX = 8_192;
 
     private static final long EXPORT_SECONDS_MAX = 5;
@@ -84,7 +84,7 @@ public final class Tracing implements AutoCloseable {
         return new GrpcSpans(tracer);
     }
 
-    /// Traces writes to the group.
+    /// Traces proposed writes.
     public WriteTracer writes() {
         return new WriteSpans(tracer);
     }
@@ -94,7 +94,7 @@ public final class Tracing implements AutoCloseable {
         return new EntrySpans(tracer, new EpochClock());
     }
 
-    /// Sends the remaining spans, for a short time.
+    /// Flushes the remaining spans, with a short timeout.
     @Override
     public void close() {
         provider.shutdown().join(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);

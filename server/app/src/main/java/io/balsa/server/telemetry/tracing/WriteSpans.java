@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.Executor;
 
-/// Traces writes from their proposal to the group's answer.
+/// Traces writes from their proposal to their result.
 record WriteSpans(Tracer tracer) implements WriteTracer {
     @Override
     public @Nullable Write begin() {

@@ -1,7 +1,7 @@
 /// Traces writes from the client to all members and back, with OpenTelemetry.
 ///
 /// Start with [io.balsa.server.telemetry.tracing.Tracing]. docs/operate/tracing.md describes the
-/// spans. Without a configuration for it, none of this is created.
+/// spans. None of this is created unless tracing is enabled.
 @NullMarked
 package io.balsa.server.telemetry.tracing;
 

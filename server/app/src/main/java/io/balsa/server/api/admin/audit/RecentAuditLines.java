@@ -18,12 +18,12 @@ public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implemen
 
     private final Deque<Line> lines = new ArrayDeque<>();
 
-    /// @param text who, from where, what, and whether it was allowed
+    /// @param text the user, source address, action and outcome
     record Line(long millis, String text) {}
 
     private RecentAuditLines() {}
 
-    /// Remembers lines from now on. Without Logback there are none.
+    /// Starts recording lines. Records nothing without Logback.
     public static RecentAuditLines attached() {
         var recent = new RecentAuditLines();
         if (LoggerFactory.getLogger("audit") instanceof Logger log) {
@@ -51,7 +51,7 @@ public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implemen
         }
     }
 
-    /// Does the member write an audit log?
+    /// Whether audit logging is enabled.
     static boolean isOn() {
         return LoggerFactory.getLogger("audit").isInfoEnabled();
     }

@@ -13,18 +13,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Named checks with one result, as etcd and Kubernetes have them: 200 `ok`, or 503 with a line for
+/// Named checks with a combined result, as in etcd and Kubernetes: 200 `ok`, or 503 with a line for
 /// each check.
 ///
-/// With `?verbose`, the lines are always there. `?exclude=a,b` leaves checks out. A route with
-/// `{check}` makes only that check.
+/// `?verbose` always includes the lines, and `?exclude=a,b` skips checks. A route with `{check}`
+/// runs only that check.
 record HealthChecks(List<Check> checks) implements HttpHandler {
     /// One check.
     ///
-    /// @param problem what is wrong, or nothing. Never completes exceptionally
+    /// @param problem supplies the failure, or empty if the check passes. Never completes
+    ///   exceptionally
     record Check(String name, Supplier<CompletionStage<Optional<String>>> problem) {}
 
-    /// The name of the variable for one check.
+    /// The path variable that selects a single check.
     static final String CHECK = "check";
 
     private record Result(String name, Optional<String> problem) {
@@ -41,7 +42,8 @@ record HealthChecks(List<Check> checks) implements HttpHandler {
         if (only != null && checks.stream().noneMatch(check -> check.name.equals(only))) {
             var names = String.join(", ", checks.stream().map(Check::name).toList());
             return completedStage(
-                    HttpResponse.error(404, "no check %s; there is %s".formatted(only, names)));
+                    HttpResponse.error(
+                            404, "unknown check %s; available checks: %s".formatted(only, names)));
         }
         var excluded = List.of(request.parameter("exclude").orElse("").split(","));
         CompletionStage<List<Result>> results = completedStage(new ArrayList<>());

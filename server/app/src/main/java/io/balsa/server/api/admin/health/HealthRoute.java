@@ -15,11 +15,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// `GET /health`: do the apply thread and the disk work? 503 if not. Says nothing about the group,
-/// except in the field `health`, which etcd's clients read: it is `false` without a leader, and
-/// during an alarm that `?exclude=` does not name.
+/// `GET /health`: 200 if the apply thread and the disk work, otherwise 503. Only the field
+/// `health`, which etcd clients read, reflects the cluster: it is `false` without a leader, and
+/// during any alarm that `?exclude=` does not name.
 ///
-/// A full disk or store is reported with 200, because a restart would not make room.
+/// A full disk or store is reported with 200, because a restart would not free any space.
 final class HealthRoute implements HttpHandler {
     private final ReplicatedStore store;
     private final DiskProbe disk;
@@ -31,12 +31,13 @@ final class HealthRoute implements HttpHandler {
         this.disk = disk;
     }
 
-    /// What is wrong with the disk, or nothing.
+    /// The disk's failure, if any.
     CompletionStage<Optional<String>> problem() {
         return disk.problem()
                 .thenApply(probed ->
                         store.state().disk() == DiskState.STALLED
-                                ? Optional.of("the disk does not answer: a write to the log hangs")
+                                ? Optional.of(
+                                        "the disk is stalled: a write to the log has not completed")
                                 : probed);
     }
 
@@ -60,7 +61,7 @@ final class HealthRoute implements HttpHandler {
         }
         var state = store.state();
         if (NotAMember.isRemoved(state)) {
-            return "REMOVED FROM THE GROUP";
+            return "REMOVED FROM THE CLUSTER";
         }
         return isLocal || state.leader() != null ? "" : "RAFT NO LEADER";
     }

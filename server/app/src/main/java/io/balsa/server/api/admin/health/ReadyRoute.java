@@ -11,7 +11,8 @@ import io.balsa.server.service.health.Readiness;
 
 import java.util.concurrent.CompletionStage;
 
-/// `GET /ready`: can this member serve a linearizable read now? It serves one to find out.
+/// `GET /ready`: whether this member can serve a linearizable read now, which it tests by serving
+/// one.
 ///
 /// The status is always 200, for clients that read the body. With `?status`, it is 503 if the
 /// member is not ready, for probes that only check the status.

@@ -34,7 +34,7 @@ final class StatusRoute implements HttpHandler {
                                         .put("applied_index", now.appliedIndex())));
     }
 
-    /// A member without a group is called standalone.
+    /// A member that is not in a cluster is reported as standalone.
     private static String role(RaftState state) {
         return state.membershipStatus() == MembershipStatus.NOT_A_MEMBER
                 ? "Standalone"

@@ -9,10 +9,10 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 
-/// `GET /metrics`: metrics in Prometheus' format, or with `Accept: application/json` the member's
-/// state as JSON.
+/// `GET /metrics`: metrics in the Prometheus format, or with `Accept: application/json` the
+/// member's state as JSON.
 ///
-/// @param json answers requests for JSON
+/// @param json handles requests for JSON
 public record MetricsRoute(ServerMetrics metrics, HttpHandler json) implements HttpApi.Route {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 

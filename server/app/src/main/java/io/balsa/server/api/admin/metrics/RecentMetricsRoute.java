@@ -9,7 +9,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.telemetry.metrics.RecentMetrics;
 
-/// `GET /metrics/recent`: what this member measured within the last hour, for charts.
+/// `GET /metrics/recent`: this member's metrics for the last hour, for charts.
 public record RecentMetricsRoute(RecentMetrics metrics) implements HttpApi.Route {
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
@@ -30,7 +30,7 @@ public record RecentMetricsRoute(RecentMetrics metrics) implements HttpApi.Route
                 });
     }
 
-    /// JSON has no other way to write that there is no number.
+    /// JSON has no NaN, so missing values become null.
     private static void fill(ArrayNode array, double[] values) {
         for (var value : values) {
             if (Double.isNaN(value)) {

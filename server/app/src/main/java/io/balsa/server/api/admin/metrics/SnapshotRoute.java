@@ -11,7 +11,7 @@ import io.balsa.server.telemetry.metrics.SnapshotState;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// `GET /metrics/snapshot`: what the newest snapshot of this member consists of.
+/// `GET /metrics/snapshot`: the composition of this member's latest snapshot.
 public record SnapshotRoute(Supplier<SnapshotState> snapshots) implements HttpHandler {
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// `POST /admin/…`: changes the cluster. The response is `{"Ok":null}` when the change is complete.
 record FailoverAdmin(MembershipRequests changes, LocalMember self) {
 
-    /// Founds a cluster with this member alone. The body is ignored.
+    /// Bootstraps a single-member cluster. The body is ignored.
     Request<HttpResponse> init(HttpRequest request) {
         return changes.bootstrap(new TreeMap<>(Map.of(self.id(), self.peerAddress().toString())))
                 .map(FailoverAdmin::done);

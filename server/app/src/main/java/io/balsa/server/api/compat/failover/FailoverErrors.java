@@ -5,7 +5,7 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.request.RequestFailure;
 
 /// `{"Err":"…"}`, or `{"Ok":…}` for success. The text says whether the request may have been
-/// carried out.
+/// applied.
 final class FailoverErrors {
 
     private FailoverErrors() {}
@@ -14,8 +14,8 @@ final class FailoverErrors {
         var outcome =
                 switch (failure.outcome()) {
                     case CHANGE_REJECTED -> "";
-                    case NOT_APPLIED -> "; it was not done";
-                    case UNKNOWN -> "; it may have been done";
+                    case NOT_APPLIED -> "; it was not applied";
+                    case UNKNOWN -> "; it may have been applied";
                 };
         return Json.response(status, body -> body.put("Err", failure.getMessage() + outcome));
     }

@@ -13,8 +13,8 @@ import io.balsa.server.net.http.Json;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 
-/// `POST /kv/read` with `{"key":"a"}` is answered with `{"Ok":{"value":…}}`: null if there is none,
-/// and `value_base64` if it is not text. A local read, which may be out of date.
+/// `POST /kv/read` with `{"key":"a"}` returns `{"Ok":{"value":…}}`: null if the key does not exist,
+/// and `value_base64` if the value is not text. A local read, which may be stale.
 record FailoverRead(StoreRequests requests) implements HttpApi.Route {
 
     @Override

@@ -26,10 +26,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// `GET /state`: the state of this member, its group and its store. Works without a leader.
+/// `GET /state`: the state of this member, its cluster and its store. Works without a leader.
 ///
-/// `kv` contains the first pairs that are text, as many as fit, if the client may read all keys and
-/// the member has caught up since it started. `kv_truncated` says whether there are more.
+/// `kv` contains the first textual key-values, up to a size limit, if the client may read all keys
+/// and the member has caught up since it started. `kv_truncated` says whether there are more.
 record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi.Route {
     private static final int PAIRS_MAX = 1_000;
     private static final int PAIR_BYTES_MAX = 1 << 20;
@@ -94,7 +94,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
         members.forEach(member -> array.add(member.value()));
     }
 
-    /// Are all of them text and included?
+    /// Adds the textual key-values, and returns whether that was all of them.
     private static boolean describe(List<KeyValue> pairs, ObjectNode body) {
         var isComplete = true;
         for (var pair : pairs) {

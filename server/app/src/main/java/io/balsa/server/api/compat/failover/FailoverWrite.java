@@ -16,12 +16,14 @@ import io.balsa.server.service.store.IdempotencyToken;
 
 import org.jspecify.annotations.Nullable;
 
-/// `POST /kv/write`: sets a key to a text, and answers `{"Ok":{"previous":…}}`.
+/// `POST /kv/write`: sets a key to a string, and returns `{"Ok":{"previous":…}}`.
 ///
-///     {"key":"a","value":"b","serial":7}
-///     {"key":"a","value":"b","serial":7,"session":"s","opens":true,"acknowledged_below":5}
+/// ```
+/// {"key":"a","value":"b","serial":7}
+/// {"key":"a","value":"b","serial":7,"session":"s","opens":true,"acknowledged_below":5}
+/// ```
 ///
-/// With a session, a repeated write with the same serial gets the first answer ([SessionSerial]).
+/// With a session, a retry with the same serial gets the original response ([SessionSerial]).
 /// Without one, the serial is ignored.
 record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
 

@@ -1,5 +1,5 @@
-/// The routes of the failover scenario: text values, the state of a member, and changes of the
-/// group. All answers are `{"Ok":…}` or `{"Err":"…"}`.
+/// The routes of the failover scenario: text values, member state, and membership changes. All
+/// responses are `{"Ok":…}` or `{"Err":"…"}`.
 ///
 /// Start with [FailoverRoutes].
 @NullMarked

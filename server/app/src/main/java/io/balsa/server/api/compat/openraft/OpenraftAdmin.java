@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /// the body.
 record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     private static final String FIRST_MEMBERS =
-            "the first members are written as [[1,\"host:port\"],[2,\"host:port\"]]";
+            "the initial members must have the form" + " [[1,\"host:port\"],[2,\"host:port\"]]";
 
     /// Nothing, `[]` or `{}` for this member alone. For several: `[[1,"host:port"],…]`, or with
     /// `{"raft_addr":"host:port"}` instead of the address.
@@ -53,8 +53,8 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     }
 
     /// `[2,"host:port"]`, `[2,"client host:port","peer host:port"]` or
-    /// `{"node_id":2,"api_addr":"…","raft_addr":"host:port"}`. Answered when the new member is up
-    /// to date.
+    /// `{"node_id":2,"api_addr":"…","raft_addr":"host:port"}`. Completes when the new member has
+    /// caught up.
     Request<HttpResponse> addLearner(HttpRequest request) throws BadRequest {
         var body = Json.value(request.body());
         var learner = body.isArray() ? older(body) : newer(body);
@@ -63,7 +63,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
 
     private static ClusterChange older(JsonNode body) throws BadRequest {
         if (body.size() < 2 || body.size() > 3) {
-            throw new BadRequest("a learner is written as [2,\"host:port\"]");
+            throw new BadRequest("a learner must have the form [2,\"host:port\"]");
         }
         return learner(MemberIds.of(body.get(0)), address(body.get(body.size() - 1)));
     }
@@ -71,7 +71,7 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     private static ClusterChange newer(JsonNode body) throws BadRequest {
         if (!(body instanceof ObjectNode object)) {
             throw new BadRequest(
-                    "a learner is written as [2,\"host:port\"] or"
+                    "a learner must have the form [2,\"host:port\"] or"
                             + " {\"node_id\":2,\"raft_addr\":\"host:port\"}");
         }
         var fields = new JsonFields(object);
@@ -98,7 +98,8 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
             }
         }
         throw new BadRequest(
-                "an address is written as \"host:port\" or {\"raft_addr\":\"host:port\"}, not "
+                "an address must have the form \"host:port\" or"
+                        + " {\"raft_addr\":\"host:port\"}, not "
                         + node);
     }
 

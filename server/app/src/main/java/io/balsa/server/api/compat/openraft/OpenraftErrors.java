@@ -10,8 +10,8 @@ import io.balsa.server.service.request.RequestFailure;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/// `{"Err":{…}}` with status 200 for everything that the group answers. Only requests that cannot
-/// be parsed get 400, with plain text.
+/// `{"Err":{…}}` with status 200 for every failure that the cluster reports. Only malformed
+/// requests get 400, with plain text.
 record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat {
     @Override
     public HttpResponse of(int status, RequestFailure failure) {

@@ -11,7 +11,7 @@ import io.balsa.raft.node.RaftState;
 
 import org.jspecify.annotations.Nullable;
 
-/// The values of this family's answers.
+/// JSON values shared by this family's responses.
 final class OpenraftJson {
     private OpenraftJson() {}
 
@@ -47,7 +47,7 @@ final class OpenraftJson {
                 .forEach(member -> nodes.set(member.toString(), node(membership, member)));
     }
 
-    /// The address for other members, under the older and the newer name.
+    /// The peer address, under both the older and the newer field name.
     static ObjectNode node(Membership membership, MemberId member) {
         var address = membership.addresses().getOrDefault(member, "");
         return JsonNodeFactory.instance.objectNode().put("addr", address).put("raft_addr", address);

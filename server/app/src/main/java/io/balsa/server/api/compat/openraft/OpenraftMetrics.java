@@ -17,7 +17,7 @@ import io.balsa.server.net.http.RoleNames;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// The state of this member and its group, as JSON: `{"Ok":{…}}`. Works without a leader.
+/// The state of this member and its cluster, as JSON: `{"Ok":{…}}`. Works without a leader.
 public record OpenraftMetrics(Supplier<RaftState> state) implements HttpHandler {
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {

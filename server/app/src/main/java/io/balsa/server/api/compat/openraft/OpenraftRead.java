@@ -26,7 +26,7 @@ import java.nio.ByteBuffer;
 record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
         implements HttpApi.Route {
 
-    /// The form of the value in the answer.
+    /// The format of the value in the response.
     enum Form {
         /// `{"Ok":"bar"}`, or an empty text if there is no value.
         TEXT {
@@ -62,7 +62,7 @@ record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
     private static Bytes key(ByteBuffer body) throws BadRequest {
         var key = Json.value(body);
         if (!key.isTextual()) {
-            throw new BadRequest("the body is the key as a JSON text, as in \"foo\"");
+            throw new BadRequest("the body must be the key as a JSON string, such as \"foo\"");
         }
         return Json.bytes(key, "key");
     }

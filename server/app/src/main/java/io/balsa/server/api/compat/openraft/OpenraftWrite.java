@@ -20,11 +20,13 @@ import java.util.List;
 
 /// `POST /write`:
 ///
-///     {"Set":{"key":"foo","value":"bar"}}
-///     {"CompareAndSet":{"key":"foo","expected_version":7,"value":"baz"}}
+/// ```
+/// {"Set":{"key":"foo","value":"bar"}}
+/// {"CompareAndSet":{"key":"foo","expected_version":7,"value":"baz"}}
+/// ```
 ///
 /// A version is the revision of the write that set the value; 0 if there is none. If the expected
-/// version is wrong, nothing changes, and the answer contains null.
+/// version does not match, nothing changes, and the response contains null.
 record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
 
     private static final int SMALL_CHARACTERS_MAX = 16 << 10;
@@ -34,7 +36,7 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var wanted = wanted(request);
-        // The response repeats the value.
+        // The response echoes the value.
         return requests.write(wanted.command, null)
                 .map(
                         answer -> form(answer, wanted.value),
@@ -47,7 +49,7 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
         var isSet = fields.has("Set");
         var name = isSet ? "Set" : "CompareAndSet";
         if (!(fields.node(name) instanceof ObjectNode inner)) {
-            throw new BadRequest("\"%s\" holds an object with key and value".formatted(name));
+            throw new BadRequest("\"%s\" must be an object with key and value".formatted(name));
         }
         fields.finish();
         return isSet ? set(new JsonFields(inner)) : compareAndSet(new JsonFields(inner));
