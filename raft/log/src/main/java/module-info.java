@@ -1,4 +1,4 @@
-/// Everything that a member must not forget: the log and the ballot.
+/// A member's stable storage: the log and the ballot.
 module io.balsa.raft.log {
     requires transitive io.balsa.raft.core;
     requires jdk.unsupported;

@@ -22,12 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// An open RocksDB database with a log.
+/// An open RocksDB database that holds a log.
 ///
-/// The entries and the state are apart. New entries then never overlap older ones, and RocksDB
-/// moves its files instead of writing them again.
+/// Entries and state are in separate column families. New entries then never overlap older ones, so
+/// compaction moves files instead of rewriting them.
 final class Database implements AutoCloseable {
-    /// RocksDB collects so many bytes in memory before it writes a file.
+    /// The size of a memtable.
     static final int BUFFER_BYTES = 32 << 20;
 
     private static final byte[] STATE = "state".getBytes(UTF_8);
@@ -52,7 +52,7 @@ final class Database implements AutoCloseable {
         this.rocks = rocks;
     }
 
-    /// @param isNew create it in a folder that is empty or missing
+    /// @param isNew whether to create it, in an empty or missing directory
     static Database open(Path directory, boolean isNew) throws RocksDBException {
         var options = options(isNew);
         var columnOptions =
@@ -99,7 +99,7 @@ final class Database implements AutoCloseable {
         return columns.getLast();
     }
 
-    /// Null if there is none that can be understood.
+    /// Null if it is missing or cannot be decoded.
     @Nullable LogState state() throws RocksDBException {
         return LogState.decoded(rocks.get(states(), STATE));
     }
@@ -133,7 +133,7 @@ final class Database implements AutoCloseable {
         return rocks.get(entries(), EntryFormat.key(index));
     }
 
-    /// The entries as they are now, whatever is written meanwhile.
+    /// A point-in-time view of the entries.
     RocksIterator iterator() {
         return rocks.newIterator(entries(), scan);
     }

@@ -38,7 +38,7 @@ final class EntryFormat {
             case 'c' -> Entry.Kind.COMMAND;
             case 'b' -> Entry.Kind.BLANK;
             case 'm' -> Entry.Kind.MEMBERSHIP;
-            default -> throw new IllegalStateException("an entry of an unknown kind");
+            default -> throw new IllegalStateException("unknown entry kind");
         };
     }
 

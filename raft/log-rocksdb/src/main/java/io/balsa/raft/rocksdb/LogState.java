@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 
-/// What the database holds beside the entries. It is written with each change, so it says which
-/// entries there must be.
+/// The log's metadata. It is written with each change, so it determines which entries must exist.
 ///
 /// @param base the entry after which the log begins
 /// @param last the last entry, or `base` if there are none

@@ -7,12 +7,13 @@ import org.rocksdb.Status;
 
 import java.io.IOException;
 
-/// Failures of RocksDB as a log reports them.
+/// Translates RocksDB failures into the exceptions of a log.
 final class RocksErrors {
-    /// What an operator should do about damage.
+    /// What an operator should do about corruption.
     private static final String REMEDY =
-            " Keep a copy of this folder, check the disk, then remove this member from the group"
-                    + " and add it again under a new id with an empty folder.";
+            " Keep a copy of this directory, check the disk, then remove this"
+                    + " member from the cluster and add it again under a new id with an"
+                    + " empty directory.";
 
     private RocksErrors() {}
 
@@ -20,7 +21,7 @@ final class RocksErrors {
         return new CorruptLogException("the RocksDB log: %s.".formatted(what), REMEDY);
     }
 
-    /// RocksDB ends some of its sentences.
+    /// Some RocksDB messages end with a period.
     private static String message(RocksDBException failure) {
         return String.valueOf(failure.getMessage()).strip().replaceFirst("\\.+$", "");
     }
@@ -35,7 +36,7 @@ final class RocksErrors {
         return translated;
     }
 
-    /// A database that cannot be opened is damaged, unless the disk or the system refuses.
+    /// A database that cannot be opened is corrupt, unless the cause is an I/O error.
     static IOException whenOpening(RocksDBException failure) {
         var status = failure.getStatus();
         var isMissing = message(failure).contains("No such file");

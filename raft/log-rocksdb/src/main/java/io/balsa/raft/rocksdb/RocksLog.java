@@ -25,36 +25,35 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /// A [LogStore] in RocksDB. [RocksLogFiles] opens it.
 ///
-/// Each write is one synced batch of RocksDB, so after a crash it is there completely or not at
-/// all, however large it is.
+/// Each write is one fsynced write batch, so it is atomic across a crash, however large it is.
 ///
 /// RocksDB stops when its disk is full, and needs space to recover. So a write fails with a
-/// [DiskFullException] while there is still some space left.
+/// [DiskFullException] while some space is still left.
 public final class RocksLog implements LogStore {
-    /// RocksDB writes two full buffers to files, and then needs some space to put files in order.
+    /// RocksDB flushes two full memtables, and then needs space for compaction.
     static final long FREE_BYTES_MIN = 4L * Database.BUFFER_BYTES;
 
     private final RocksLogFiles files;
     private final Database database;
     private final RecoveredLog recovery;
 
-    /// Shared by those who use the database. Closing it needs the lock for itself alone, because
-    /// RocksDB would crash the process otherwise.
+    /// Held shared during every use of the database, and exclusively to close it: RocksDB would
+    /// crash the process otherwise.
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
     private volatile LogState state;
     private boolean isClosed;
     private @Nullable Throwable failure;
 
-    /// Takes over `database`.
+    /// Takes ownership of `database`.
     ///
-    /// @throws CorruptLogException when entries are missing or damaged
+    /// @throws CorruptLogException when entries are missing or corrupt
     RocksLog(RocksLogFiles files, Database database) throws RocksDBException, CorruptLogException {
         this.files = files;
         this.database = database;
         var found = database.state();
         if (found == null) {
-            throw RocksErrors.corruption("it does not say which entries it has");
+            throw RocksErrors.corruption("its state record is missing or has an unknown format");
         }
         this.state = found;
         this.recovery = LogScan.of(database, found);
@@ -113,7 +112,8 @@ public final class RocksLog implements LogStore {
 
     private void checkUsable() throws IOException {
         if (failure != null) {
-            throw new IOException("an earlier write failed, so this log takes no more", failure);
+            throw new IOException(
+                    "the log accepts no more writes after an earlier write failure", failure);
         }
     }
 
@@ -121,10 +121,10 @@ public final class RocksLog implements LogStore {
         check(
                 write.keepThrough() >= state.base().index()
                         && (write.reset() != null || write.keepThrough() <= state.last().index()),
-                "a write keeps entries that are there");
+                "a write keeps only existing entries");
         var previous = write.keepThrough();
         for (var entry : write.entries()) {
-            check(entry.id().index() == previous + 1, "entries follow each other without a hole");
+            check(entry.id().index() == previous + 1, "entries are contiguous");
             previous++;
         }
     }
@@ -134,8 +134,8 @@ public final class RocksLog implements LogStore {
         var free = files.freeBytes();
         if (free < FREE_BYTES_MIN + bytes) {
             throw new DiskFullException(
-                    ("the disk is full: RocksDB needs %,d free bytes in %s, and %,d are free; make"
-                                    + " room there")
+                    ("the disk is full: RocksDB needs %,d free bytes in %s, and %,d"
+                                    + " are free; free up disk space")
                             .formatted(FREE_BYTES_MIN + bytes, files.directory(), free));
         }
     }
@@ -173,7 +173,8 @@ public final class RocksLog implements LogStore {
         }
     }
 
-    /// The files of purged entries disappear one by one. So an answer ends where one is missing.
+    /// The files of purged entries are deleted one by one, so a result ends at the first missing
+    /// entry.
     @Override
     public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException {
         var entries = new ArrayList<Entry>();

@@ -22,9 +22,9 @@ import java.util.function.LongSupplier;
 ///
 ///     database          the log
 ///     database.new      one that is being created
-///     database.damaged  one that was set aside
+///     database.damaged  a corrupt one, quarantined
 ///     database.old      one that is being deleted
-///     unusable.txt      why the log must not be opened any more
+///     unusable.txt      why the log must not be opened again
 public final class RocksLogFiles implements LogFiles {
     private static final String DATABASE = "database";
     private static final String NEW = DATABASE + ".new";
@@ -34,9 +34,9 @@ public final class RocksLogFiles implements LogFiles {
     private final Path directory;
     private final LongSupplier freeBytes;
 
-    /// Call [RocksLibrary#load] before.
+    /// Call [RocksLibrary#load] first.
     ///
-    /// @param directory is created if necessary, and used by this log alone
+    /// @param directory created if necessary, and used by this log alone
     public RocksLogFiles(Path directory) {
         this(directory, directory.toAbsolutePath().toFile()::getUsableSpace);
     }
@@ -52,7 +52,7 @@ public final class RocksLogFiles implements LogFiles {
         UnusableMarkerFile.check(FileDisk.open(directory));
         var database = directory.resolve(DATABASE);
         if (!Files.exists(database)) {
-            // A replacement is complete before the damaged log is set aside.
+            // A replacement is complete before the corrupt log is quarantined.
             if (!Files.exists(directory.resolve(QUARANTINED))
                     || !Files.exists(directory.resolve(NEW))) {
                 create(Ballot.NONE);
@@ -96,15 +96,14 @@ public final class RocksLogFiles implements LogFiles {
         UnusableMarkerFile.check(FileDisk.open(directory));
         FileDisk.deleteDirectory(directory.resolve(OLD));
         create(ballot().withCorruption(Ballot.UNKNOWN));
-        // Of two damaged logs the first one is kept. The content of the second one came from other
-        // members.
+        // Of two corrupt logs the first is kept: the second one's content came from other members.
         move(DATABASE, Files.exists(directory.resolve(QUARANTINED)) ? OLD : QUARANTINED);
         move(NEW, DATABASE);
         FileDisk.deleteDirectory(directory.resolve(OLD));
     }
 
-    /// The ballot of the damaged log, if it can be read. It may be an old one, and so may the end
-    /// of the log: nobody can tell what else was in files that are missing.
+    /// The ballot of the corrupt log, if it can be read. It may be stale, and so may the end of the
+    /// log: the missing files could have held anything.
     private Ballot ballot() {
         try (var database = Database.open(directory.resolve(DATABASE), false)) {
             var state = database.state();

@@ -20,15 +20,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.zip.CRC32C;
 
-/// Removes the write that a crash interrupted from RocksDB's write-ahead log.
+/// Removes a torn write from the tail of RocksDB's write-ahead log.
 ///
-/// Each write is synced before the next one begins, so only the last one can be incomplete: the
-/// file ends early, or sectors of it are still zero. Everything else that does not read back is
-/// damage. RocksDB itself cannot tell these apart. It would drop acknowledged writes, or refuse to
-/// open after a power failure.
+/// Each write is fsynced before the next one begins, so only the last one can be torn: the file
+/// ends early, or some of its sectors are still zero. Anything else that fails its checksum is
+/// corruption. RocksDB itself cannot tell the two apart: it would either drop acknowledged writes
+/// or fail to open after a power failure.
 ///
-/// The file has blocks of 32 KiB. A record is in one block: CRC32C (4 bytes), length (2), type (1)
-/// and content. A write is one record, or several of the types first, middle and last.
+/// The file has blocks of 32 KiB. A record lies within one block: CRC32C (4 bytes), length (2),
+/// type (1) and content. A write is one record, or several of the types first, middle and last.
 final class UnfinishedWrite {
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int HEADER_BYTES = 7;
@@ -49,8 +49,8 @@ final class UnfinishedWrite {
         this.content = content;
     }
 
-    /// @param database the folder of a database that is not open
-    /// @throws CorruptLogException when a write is damaged; nothing is changed then
+    /// @param database the directory of a database that is not open
+    /// @throws CorruptLogException when a write is corrupt; nothing is changed then
     static void remove(Path database) throws IOException {
         var file = newest(database);
         if (file == null) {
@@ -131,11 +131,11 @@ final class UnfinishedWrite {
     private void checkIsUnfinished(long write, long offset) throws CorruptLogException {
         if (isFollowed(offset) || !(endsWithin(offset) || hasEmptySector(write))) {
             throw RocksErrors.corruption(
-                    "%s, offset %,d: a write does not read back".formatted(name, offset));
+                    "%s, offset %,d: a write is corrupt".formatted(name, offset));
         }
     }
 
-    /// Does another write begin after `offset`?
+    /// Whether another write begins after `offset`.
     private boolean isFollowed(long offset) {
         for (var next = offset + 1; next <= content.byteSize() - HEADER_BYTES; next++) {
             var type = type(next);
@@ -146,8 +146,8 @@ final class UnfinishedWrite {
         return false;
     }
 
-    /// Does the file end within the record at `offset`? If the record is complete except for its
-    /// length, the length is damaged.
+    /// Whether the file ends within the record at `offset`. If the record is intact except for its
+    /// length, the length is corrupt.
     private boolean endsWithin(long offset) {
         var bytes = bytesLeft(offset) - HEADER_BYTES;
         var isLast = offset + bytesLeft(offset) == content.byteSize();

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Checks that a [LogStore] and its user keep the contract. A violation is a [ContractViolation]
+/// Checks that a [LogStore] and its user honor the contract. A violation is a [ContractViolation]
 /// that names the rule.
 ///
-/// It compares ids, not contents, so it is cheap enough for production. It cannot check what is
-/// durable; `LogStoreContract` in `raft-testkit` does.
+/// It compares ids, not contents, so it is cheap enough for production. It cannot check durability;
+/// `LogStoreContract` in `raft-testkit` does.
 public final class CheckedLogStore implements LogStore {
     private static final String CONTRACT = "LogStore";
 
@@ -38,15 +38,15 @@ public final class CheckedLogStore implements LogStore {
         var last = recovery.log().lastIndex();
         check(
                 recovery.sizes().lastIndex() == last,
-                "recovery tells the size of every entry",
+                "recovery reports the size of every entry",
                 () ->
-                        "the last size is of %d and the last entry is %d"
+                        "sizes end at index %d but the last entry is %d"
                                 .formatted(recovery.sizes().lastIndex(), last));
         for (var membership : recovery.log().memberships()) {
             check(
                     extent.has(membership.index())
                             && extent.termAt(membership.index()) == membership.id().term(),
-                    "recovery tells memberships of entries that are there",
+                    "recovery reports only memberships of existing entries",
                     () -> "%s is not in %s".formatted(membership.id(), extent));
         }
     }
@@ -58,7 +58,7 @@ public final class CheckedLogStore implements LogStore {
     }
 
     private void checkOpen() {
-        check(!isClosed, "nobody uses a store that was closed", () -> "it was closed before");
+        check(!isClosed, "a closed store is not used", () -> "it is already closed");
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class CheckedLogStore implements LogStore {
     private void checkNotFailed() {
         check(
                 failure == null,
-                "nobody writes to a store again that failed",
+                "a failed store is not written to again",
                 () -> "it failed with " + failure);
     }
 
@@ -97,8 +97,8 @@ public final class CheckedLogStore implements LogStore {
         var expected = rejected;
         check(
                 expected == null || expected.equals(write),
-                "a write that found the disk full is the next one, too",
-                () -> "%s came instead of %s".formatted(summary(write), rejected));
+                "a write rejected for a full disk is retried before any other",
+                () -> "got %s instead of %s".formatted(summary(write), rejected));
     }
 
     private void checkBallot(LogWrite write) {
@@ -109,7 +109,7 @@ public final class CheckedLogStore implements LogStore {
         var isVoteKept = ballot.votedFor() == null || ballot.votedFor().equals(next.votedFor());
         check(
                 next.term() > ballot.term() || (next.term() == ballot.term() && isVoteKept),
-                "terms only grow, and a vote is given once in each",
+                "terms never decrease, and there is one vote per term",
                 () -> "%s after %s".formatted(next, ballot));
     }
 
@@ -118,15 +118,15 @@ public final class CheckedLogStore implements LogStore {
         var reset = write.reset();
         check(
                 write.keepThrough() >= before.base().index(),
-                "nothing that was purged is dropped",
+                "purged entries are not truncated",
                 () -> "%s in %s".formatted(summary(write), before));
         check(
                 reset != null || write.keepThrough() <= before.lastIndex(),
-                "a write keeps entries that are there",
+                "a write keeps only existing entries",
                 () -> "%s in %s".formatted(summary(write), before));
         check(
                 reset == null || reset.term() >= before.base().term(),
-                "a log is reset to what was committed later",
+                "a reset does not lower the term of the base",
                 () -> "%s in %s".formatted(summary(write), before));
         var previous =
                 reset != null
@@ -136,13 +136,13 @@ public final class CheckedLogStore implements LogStore {
             var last = previous;
             check(
                     entry.id().index() == last.index() + 1 && entry.id().term() >= last.term(),
-                    "entries follow each other without a hole, and terms never fall",
+                    "entries are contiguous, and terms never decrease",
                     () -> "%s after %s".formatted(entry.id(), last));
             previous = entry.id();
         }
     }
 
-    /// Readers are told of dropped entries before the write, and of new ones after it.
+    /// Readers see a truncation before the write, and new entries after it.
     private void performWrite(LogWrite write) throws IOException {
         var after = extent.after(write);
         if (after.losses() > extent.losses()) {
@@ -205,7 +205,7 @@ public final class CheckedLogStore implements LogStore {
         checkOpen();
         check(
                 firstIndex >= 1 && firstIndex <= lastIndex,
-                "a read asks for some entries",
+                "a read requests a non-empty range",
                 () -> "%d to %d".formatted(firstIndex, lastIndex));
         var before = extent;
         var entries = store.read(firstIndex, lastIndex, bytesMax);
@@ -225,9 +225,9 @@ public final class CheckedLogStore implements LogStore {
             var expected = index;
             check(
                     entry.id().index() == expected && expected <= lastIndex,
-                    "an answer is what was asked for, without a hole",
+                    "a read returns the requested range without gaps",
                     () ->
-                            "%s where %d to %d were asked for, in the place of %d"
+                            "got %s in a read of %d to %d, expected index %d"
                                     .formatted(entry.id(), firstIndex, lastIndex, expected));
             bytes += entry.payloadBytes();
             index++;
@@ -235,16 +235,16 @@ public final class CheckedLogStore implements LogStore {
         var sum = bytes;
         check(
                 entries.size() <= 1 || bytes <= bytesMax,
-                "an answer is no larger than was asked for, or one entry",
-                () -> "%,d bytes, and %,d were asked for".formatted(sum, bytesMax));
+                "a read returns at most the requested bytes, or one entry",
+                () -> "got %,d bytes, requested %,d".formatted(sum, bytesMax));
     }
 
-    /// Checks only if nothing was dropped or purged meanwhile.
+    /// Only called if nothing was truncated or purged meanwhile.
     private static void checkAgainst(LogExtent extent, List<Entry> entries, long firstIndex) {
         check(
                 !entries.isEmpty() || !extent.has(firstIndex),
-                "an entry that is there can be read",
-                () -> "%d is not, in %s".formatted(firstIndex, extent));
+                "an existing entry can be read",
+                () -> "%d was not returned, in %s".formatted(firstIndex, extent));
         for (var entry : entries) {
             check(
                     !extent.has(entry.id().index())

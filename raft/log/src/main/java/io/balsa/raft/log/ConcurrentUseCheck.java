@@ -26,7 +26,7 @@ public final class ConcurrentUseCheck {
             throw new ContractViolation(
                     contract,
                     rule,
-                    "%s came while %s was inside"
+                    "%s entered while %s was inside"
                             .formatted(Thread.currentThread().getName(), other.getName()));
         }
     }

@@ -2,8 +2,8 @@ package io.balsa.raft.log;
 
 import java.io.IOException;
 
-/// Something that was durable cannot be read back as it was written. The message names the file,
-/// the position and what to do.
+/// Durable data cannot be read back as it was written. The message names the file, the offset and
+/// the remedy.
 public final class CorruptLogException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -13,14 +13,14 @@ public final class CorruptLogException extends IOException {
         this(message, "");
     }
 
-    /// @param corruption what is damaged, and where
-    /// @param remedy what to do, if nobody repairs it
+    /// @param corruption what is corrupt, and where
+    /// @param remedy what to do if it is not repaired automatically
     public CorruptLogException(String corruption, String remedy) {
         super(corruption + remedy);
         this.corruption = corruption;
     }
 
-    /// What is damaged, and where.
+    /// What is corrupt, and where.
     public String corruption() {
         return corruption;
     }

@@ -2,8 +2,8 @@ package io.balsa.raft.log;
 
 import java.io.IOException;
 
-/// The disk has no space for a new file. Stored data is unchanged, and the same call may be
-/// repeated once there is space.
+/// The disk has no space for a new file. Stored data is unchanged, and the same call can be retried
+/// once there is space.
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -14,8 +14,7 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
         payload = payload.asReadOnlyBuffer();
     }
 
-    /// The bytes from position to limit. A read-only view for this caller alone, who may move its
-    /// position and limit.
+    /// The bytes from position to limit, as a read-only view with its own position and limit.
     @Override
     public ByteBuffer payload() {
         return payload.duplicate();

@@ -25,7 +25,9 @@ public final class EntrySizeTable implements EntrySizes {
 
     @Override
     public int bytesAt(long index) {
-        check(index >= firstIndex && index < nextIndex, "a size is asked of an entry in the log");
+        check(
+                index >= firstIndex && index < nextIndex,
+                "a size is looked up only for an entry in the log");
         var place = index - origin;
         return chunks.get((int) (place >> CHUNK_SHIFT))[(int) place & (CHUNK_ENTRIES - 1)];
     }
@@ -42,7 +44,7 @@ public final class EntrySizeTable implements EntrySizes {
 
     /// Removes the entries after `index`.
     public void truncateAfter(long index) {
-        check(index >= firstIndex - 1, "the log is cut behind what was purged");
+        check(index >= firstIndex - 1, "purged entries are not truncated");
         nextIndex = Math.min(nextIndex, index + 1);
         var needed = (int) ((nextIndex - origin + CHUNK_ENTRIES - 1) >> CHUNK_SHIFT);
         while (chunks.size() > needed) {
@@ -52,7 +54,7 @@ public final class EntrySizeTable implements EntrySizes {
 
     /// Removes the entries up to `index`, inclusive, which were purged.
     public void purgeThrough(long index) {
-        check(index < nextIndex, "what is purged is in the log");
+        check(index < nextIndex, "only entries in the log are purged");
         firstIndex = Math.max(firstIndex, index + 1);
         var unused = (int) ((firstIndex - origin) >> CHUNK_SHIFT);
         if (unused > 0) {

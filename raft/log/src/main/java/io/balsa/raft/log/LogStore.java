@@ -5,20 +5,19 @@ import io.balsa.raft.core.EntryId;
 import java.io.IOException;
 import java.util.List;
 
-/// The durable memory of a member: its ballot and its log.
+/// A member's stable storage: its ballot and its log.
 ///
-/// Only one thread may write or purge at a time. Any number may read meanwhile. Ballot and entries
-/// are written in order: if something survives a crash, so does everything that was written before
-/// it.
+/// Only one thread may write or purge at a time. Any number may read concurrently. Ballot and
+/// entries are written in order: if something survives a crash, so does everything that was written
+/// before it.
 ///
 /// The log has no gaps. It begins after its *base*: [EntryId#NONE] in a new store, later the last
-/// purged entry, or the entry to which the log was reset. The base never goes back, and no write
-/// drops a purged entry, since that was committed.
+/// purged entry, or the entry to which the log was reset. The base never moves backwards, and no
+/// write truncates a purged entry, since that was committed.
 ///
-/// After an [IOException] from a write or purge, the store cannot be used any more. It is unknown
-/// what is on disk, and a repeated write might seem durable when it is not. The member stops, and
-/// recovers from its disk at the next start. Damaged data is always reported as a
-/// [CorruptLogException].
+/// After an [IOException] from a write or purge, the store is unusable. The state of the disk is
+/// unknown, and a retried write might appear durable when it is not. The member stops, and recovers
+/// from disk at the next start. Corrupt data is always reported as a [CorruptLogException].
 public interface LogStore extends AutoCloseable {
     /// The content of the store when it was opened.
     RecoveredLog recovery();
@@ -28,13 +27,13 @@ public interface LogStore extends AutoCloseable {
         return List.of();
     }
 
-    /// Carries out one change, which is durable when this returns. After a crash before that, the
+    /// Performs one change, which is durable when this returns. After a crash before that, the
     /// store contains none of it, the ballot alone, or all of it. If the change was too large for a
-    /// single write to disk, it may also contain the ballot, the drop or reset, and the first of
+    /// single disk write, it may also contain the ballot, the truncation or reset, and a prefix of
     /// the entries.
     ///
-    /// @throws DiskFullException when there is no space. Repeat the same write later; nothing else
-    ///   may be written before it. Purging and reading still work
+    /// @throws DiskFullException when there is no space. Retry the same write later, before any
+    ///   other. Purging and reading still work
     /// @throws IOException when the disk failed; the store accepts no more writes
     void write(LogWrite write) throws IOException;
 
@@ -51,17 +50,17 @@ public interface LogStore extends AutoCloseable {
     void purge(EntryId through) throws IOException;
 
     /// The entries from `firstIndex` to `lastIndex`, inclusive: at least one, then as many as fit
-    /// into `bytesMax` bytes of payload. Entries that were dropped meanwhile are missing. If the
-    /// first one was dropped or purged, the answer is empty.
+    /// into `bytesMax` bytes of payload. Entries that were truncated concurrently are missing. If
+    /// the first one was truncated or purged, the result is empty.
     ///
     /// The memory of the payloads is never reused, so callers may keep it.
     ///
-    /// @throws CorruptLogException when an entry is damaged
-    /// @throws IOException when the disk does not answer; the store can still be used, and the read
-    ///   may be repeated
+    /// @throws CorruptLogException when an entry is corrupt
+    /// @throws IOException when the read failed; the store is still usable, and the read can be
+    ///   retried
     List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException;
 
-    /// Prevents this store from being opened again, because the member's data contradicts its
+    /// Prevents this store from being opened again, because the member's data has diverged from its
     /// group. The writer calls this last, before [#close]. A store without a disk need not do
     /// anything.
     ///

@@ -20,8 +20,7 @@ public record LogWrite(
     public LogWrite {
         if (reset != null && (reset.index() == 0 || reset.index() != keepThrough)) {
             throw new IllegalArgumentException(
-                    "a log that begins behind %s does not keep entry %d"
-                            .formatted(reset, keepThrough));
+                    "a log that is reset to %s cannot keep entry %d".formatted(reset, keepThrough));
         }
         entries = List.copyOf(entries);
     }

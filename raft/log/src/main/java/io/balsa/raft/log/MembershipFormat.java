@@ -15,12 +15,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A membership as bytes: the payload of an entry of kind [Entry.Kind#MEMBERSHIP].
+/// The encoding of a membership: the payload of an entry of kind [Entry.Kind#MEMBERSHIP].
 ///
 /// Version 1, big-endian: version (1 byte); number of voter sets (1) and each set; the learners, a
 /// set; number of addresses (2) and each as member id (8), length (2) and UTF-8; the promotable
 /// learners, a set; the retired ids, a set. A set is its size (2) and its member ids (8 each),
-/// ascending. Each membership has exactly one encoding, and everything else is refused.
+/// ascending. The encoding is canonical: anything else is rejected.
 public final class MembershipFormat {
     private static final int VERSION = 1;
     private static final int SETS_MAX = 2;
@@ -87,7 +87,7 @@ public final class MembershipFormat {
     private static void limit(String what, int count, int max) {
         if (count > max) {
             throw new IllegalArgumentException(
-                    "a membership has at most %d %s, not %d".formatted(max, what, count));
+                    "a membership can have at most %d %s, got %d".formatted(max, what, count));
         }
     }
 
@@ -100,22 +100,22 @@ public final class MembershipFormat {
         try {
             var membership = membership(bytes);
             if (bytes.hasRemaining()) {
-                throw rejected(bytes.remaining() + " bytes follow its end");
+                throw rejected(bytes.remaining() + " trailing bytes");
             }
             return membership;
         } catch (BufferUnderflowException _) {
-            throw rejected("it ends after " + payload.remaining() + " bytes, in the middle");
+            throw rejected("truncated after " + payload.remaining() + " bytes");
         }
     }
 
     private static Membership membership(ByteBuffer bytes) {
         var version = Byte.toUnsignedInt(bytes.get());
         if (version != VERSION) {
-            throw rejected("its version is " + version + " and this program knows " + VERSION);
+            throw rejected("unsupported version " + version + ", expected " + VERSION);
         }
         var sets = Byte.toUnsignedInt(bytes.get());
         if (sets > SETS_MAX) {
-            throw rejected("it has " + sets + " voter sets, and two are the most");
+            throw rejected("it has " + sets + " voter sets, at most two are allowed");
         }
         var voterSets = new ArrayList<SortedSet<MemberId>>();
         for (var i = 0; i < sets; i++) {
@@ -167,6 +167,6 @@ public final class MembershipFormat {
     }
 
     private static IllegalArgumentException rejected(String why) {
-        return new IllegalArgumentException("this is no membership: " + why);
+        return new IllegalArgumentException("invalid membership: " + why);
     }
 }

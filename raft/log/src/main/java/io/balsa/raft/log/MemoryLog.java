@@ -42,7 +42,7 @@ public final class MemoryLog implements LogStore {
             check(
                     write.keepThrough() >= base.index()
                             && (reset != null || write.keepThrough() <= lastIndex),
-                    "a write keeps entries that are there");
+                    "a write keeps only existing entries");
             if (write.ballot() != null) {
                 ballot = write.ballot();
             }
@@ -75,13 +75,13 @@ public final class MemoryLog implements LogStore {
         lastIndex = keepThrough;
     }
 
-    @SuppressWarnings("NullAway") // Outside the log a chunk holds nothing.
+    @SuppressWarnings("NullAway") // Slots outside the log are null.
     private void drop(long index) {
         chunk(index)[place(index)] = null;
     }
 
     private void append(Entry entry) {
-        check(entry.id().index() == lastIndex + 1, "entries follow each other without a hole");
+        check(entry.id().index() == lastIndex + 1, "entries are contiguous");
         lastIndex++;
         if (place(lastIndex) == 0) {
             chunks.add(new Entry[CHUNK_ENTRIES]);
@@ -90,7 +90,7 @@ public final class MemoryLog implements LogStore {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // Outside the log a chunk holds nothing.
+    @SuppressWarnings("NullAway") // Slots outside the log are null.
     public void purge(EntryId through) {
         synchronized (lock) {
             if (through.index() <= base.index()) {
@@ -116,7 +116,7 @@ public final class MemoryLog implements LogStore {
     @Override
     public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) {
         synchronized (lock) {
-            check(firstIndex >= 1 && firstIndex <= lastIndex, "a read asks for some entries");
+            check(firstIndex >= 1 && firstIndex <= lastIndex, "a read requests a non-empty range");
             var entries = new ArrayList<Entry>();
             if (firstIndex <= base.index()) {
                 return entries;

@@ -26,13 +26,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The data directory of one member. It is locked while open, and marked with its member, cluster
-/// and group. A directory that belongs to somebody else, has another version of the format, or
-/// contains files without a mark is refused.
+/// The data directory of one member. It is locked while open, and records its member, cluster and
+/// group. A directory that belongs to another member, has another format version, or contains files
+/// but no FORMAT file is rejected.
 ///
-///     LOCK      locked by the process that uses the folder, whose id is in it
+///     LOCK      locked by the process that uses the directory; contains its pid
 ///     FORMAT    format version, cluster, member and group, as text
-///     …         one folder for each Disk
+///     …         one subdirectory for each Disk
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "LOCK";
     private static final String FORMAT = "FORMAT";
@@ -42,7 +42,7 @@ public final class DataDirectory implements AutoCloseable {
     private final Path root;
     private final FileChannel lockFile;
 
-    /// Did this opening create the mark?
+    /// Whether this open created the FORMAT file.
     private final boolean isNew;
 
     private final Closeable claim = this::releaseClaim;
@@ -63,7 +63,8 @@ public final class DataDirectory implements AutoCloseable {
         return open(root, clusterId, member, FIRST_GROUP);
     }
 
-    /// Opens the data directory of a member. An empty or missing directory is created and marked.
+    /// Opens the data directory of a member. An empty or missing directory is created and
+    /// initialized.
     ///
     /// @param clusterId the id that all members of the cluster share
     /// @param group the group, if several share a process
@@ -91,28 +92,28 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /// Opens the data directory of a member, whoever it is.
+    /// Opens the data directory of any member.
     ///
-    /// @throws IOException when it is in use, or no data directory that this program can read
+    /// @throws IOException when it is in use, or is not a data directory that this version can read
     public static DataDirectory openExisting(Path root) throws IOException {
         var path = root.toAbsolutePath().normalize();
         if (!Files.isDirectory(path)) {
             throw new IOException(
                     Files.exists(path)
-                            ? "it is a file: name the data directory of a member"
-                            : "there is no such folder");
+                            ? "it is a file: specify a member's data directory"
+                            : "no such directory");
         }
         var file = path.resolve(FORMAT);
         if (!Files.exists(file)) {
-            throw new IOException("it has no file " + FORMAT + ", so it is no data directory");
+            throw new IOException("it has no file " + FORMAT + ", so it is not a data directory");
         }
         checkVersion(path, Identity.parse(file, Files.readAllBytes(file)));
         return new DataDirectory(path, lock(path), false);
     }
 
-    /// The cluster to which a directory belongs, if any. Locks and changes nothing.
+    /// The cluster to which a directory belongs, if any. Takes no lock and changes nothing.
     ///
-    /// @throws IOException when the directory has a mark that cannot be read
+    /// @throws IOException when its FORMAT file cannot be read
     public static OptionalLong clusterOf(Path root) throws IOException {
         var file = root.resolve(FORMAT);
         if (!Files.exists(file)) {
@@ -136,8 +137,8 @@ public final class DataDirectory implements AutoCloseable {
                             .findFirst();
             if (unknown.isPresent()) {
                 throw new IOException(
-                        ("%s holds files (%s, for one) but no file %s that says whose they are:"
-                                        + " choose an empty folder, or put the right one back")
+                        ("%s contains files (such as %s) but no %s file: use an empty"
+                                        + " directory, or restore the right one")
                                 .formatted(path, unknown.get(), FORMAT));
             }
         }
@@ -148,7 +149,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             if (tryLock(file) == null) {
                 throw new IOException(
-                        "%s is in use by %s: stop it first, or choose another folder"
+                        "%s is in use by %s: stop it first, or use another directory"
                                 .formatted(path, holder(file)));
             }
             file.truncate(0);
@@ -178,8 +179,8 @@ public final class DataDirectory implements AutoCloseable {
     private static void checkVersion(Path path, Identity found) throws IOException {
         if (found.version != Identity.VERSION) {
             throw new IOException(
-                    ("%s has data of format version %d, and this program reads version %d:"
-                                    + " use the version of Balsa that wrote it")
+                    ("%s has format version %d, but this version of Balsa reads"
+                                    + " version %d: use the version that wrote it")
                             .formatted(path, found.version, Identity.VERSION));
         }
     }
@@ -190,23 +191,22 @@ public final class DataDirectory implements AutoCloseable {
         checkVersion(path, found);
         if (found.clusterId != expected.clusterId) {
             throw new IOException(
-                    ("%s belongs to cluster %016x, not to %016x: the name of "
-                                    + "the cluster or its first members differ from those it "
-                                    + "was created with; correct the configuration or choose "
-                                    + "another folder")
+                    ("%s belongs to cluster %016x, not to %016x: the cluster name or"
+                                    + " the initial members differ from those it was created with;"
+                                    + " correct the configuration or use another directory")
                             .formatted(path, found.clusterId, expected.clusterId));
         }
         if (found.member != expected.member) {
             throw new IOException(
-                    ("%s belongs to member %d, not to member %d: correct the "
-                                    + "configuration or choose another folder; two members "
-                                    + "must never share one")
+                    ("%s belongs to member %d, not to member %d: correct the"
+                                    + " configuration or use another directory; two members must never"
+                                    + " share one")
                             .formatted(path, found.member, expected.member));
         }
         if (found.group != expected.group) {
             throw new IOException(
-                    ("%s belongs to group %d, not to group %d: choose another folder, for each"
-                                    + " group of a process has its own")
+                    ("%s belongs to group %d, not to group %d: use another directory;"
+                                    + " each group in a process needs its own")
                             .formatted(path, found.group, expected.group));
         }
     }
@@ -232,21 +232,22 @@ public final class DataDirectory implements AutoCloseable {
     public FileDisk disk(String name) throws IOException {
         if (!disks.add(name)) {
             throw new IllegalStateException(
-                    "the disk \"%s\" in %s is open already: close the folder, then open it anew"
+                    ("the disk \"%s\" in %s is already open: close the data directory"
+                                    + " and reopen it")
                             .formatted(name, root));
         }
         return FileDisk.open(root.resolve(name));
     }
 
-    /// The path of a subdirectory that somebody else creates and fills.
+    /// The path of a subdirectory that the caller creates and manages.
     public Path subdirectory(String name) {
         disks.add(name);
         return root.resolve(name);
     }
 
-    /// Undoes the mark that this opening created, when closed, and deletes all disks that were
-    /// opened. Use it when a start fails before the member has sent anything to others. Another
-    /// member may then use the directory. Older marks and data stay.
+    /// When closed, removes the FORMAT file that this open created, and deletes all disks that were
+    /// opened. Use it when a start fails before the member has sent any message; another member may
+    /// then use the directory. A directory that was already initialized is left as it is.
     public Closeable claim() {
         return claim;
     }
@@ -282,7 +283,7 @@ public final class DataDirectory implements AutoCloseable {
                     .formatted(TITLE, version, clusterId, member, group);
         }
 
-        /// @throws CorruptLogException when the file is damaged
+        /// @throws CorruptLogException when the file is corrupt
         static Identity parse(Path file, byte[] bytes) throws IOException {
             var lines = new String(bytes, UTF_8).lines().toList();
             try {
@@ -300,8 +301,8 @@ public final class DataDirectory implements AutoCloseable {
                 // As below.
             }
             throw new CorruptLogException(
-                    ("%s cannot be read. It says which cluster, member and group this folder"
-                                    + " belongs to: put back what was in it")
+                    ("%s cannot be read. It records which cluster, member and group"
+                                    + " this directory belongs to: restore its content")
                             .formatted(file));
         }
 

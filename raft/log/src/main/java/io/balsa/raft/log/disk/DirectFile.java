@@ -17,11 +17,11 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 
-/// A file that ends with zeros, and bypasses the system's page cache, which would take much of the
-/// time of a write.
+/// A zero-filled file opened with `O_DIRECT`. It bypasses the page cache, which would otherwise
+/// account for much of a write's latency.
 ///
-/// A disk writes whole pages. So the other bytes of a page are written again, unchanged. The system
-/// does the same through its cache, so a crash leaves the same.
+/// A disk writes whole pages, so the other bytes of a page are rewritten unchanged. The page cache
+/// does the same, so the behavior in a crash is identical.
 final class DirectFile implements DiskFile {
     /// Sizes, positions and buffers must be multiples of this.
     static final int PAGE_BYTES = 4096;
@@ -84,7 +84,7 @@ final class DirectFile implements DiskFile {
             }
             channel.close();
         } catch (UnsupportedOperationException | FileSystemException _) {
-            // Other problems with the file will appear when it is opened normally.
+            // Any other problem with the file surfaces when it is opened normally.
         }
         return null;
     }
@@ -93,7 +93,7 @@ final class DirectFile implements DiskFile {
         try {
             return PAGE_BYTES % Files.getFileStore(path).getBlockSize() == 0;
         } catch (IOException _) {
-            // In a chroot, Java does not find out which file system this is.
+            // In a chroot, the JVM cannot identify the file system.
             return false;
         }
     }
@@ -165,7 +165,7 @@ final class DirectFile implements DiskFile {
         }
     }
 
-    /// Is `source` surrounded by whole pages of memory that can be written directly?
+    /// Whether `source` is surrounded by whole pages of memory that can be written directly.
     private static boolean isInPlace(long position, ByteBuffer source) {
         return source.hasRemaining()
                 && source.isDirect()
@@ -241,7 +241,8 @@ final class DirectFile implements DiskFile {
         buffer.limit((int) endOfPage(offset + count));
         while (buffer.hasRemaining()) {
             if (channel.read(buffer, start + buffer.position()) < 0) {
-                throw new EOFException("%s has become shorter than %,d".formatted(name, size));
+                throw new EOFException(
+                        "%s was truncated to less than %,d bytes".formatted(name, size));
             }
         }
         target.put(target.position(), buffer, offset, count);

@@ -3,8 +3,8 @@ package io.balsa.raft.log.disk;
 import java.io.IOException;
 import java.util.List;
 
-/// The files of one folder. All access to disks goes through this interface. The simulator replaces
-/// it by a disk that forgets what was not synced, tears writes, flips bits and fills up.
+/// The files of one directory. All disk access goes through this interface. The simulator replaces
+/// it with a disk that loses unsynced data, tears writes, flips bits and fills up.
 public interface Disk {
     /// Opens an existing file for reading and writing.
     DiskFile open(String name) throws IOException;
@@ -34,7 +34,7 @@ public interface Disk {
     /// @throws DiskFullException when there is no space for another file
     GrowingFile grow(String name) throws IOException;
 
-    /// Does a file of this name exist?
+    /// Whether a file of this name exists.
     boolean exists(String name) throws IOException;
 
     /// The names of all files, sorted.

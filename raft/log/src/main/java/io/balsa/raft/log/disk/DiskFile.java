@@ -3,8 +3,8 @@ package io.balsa.raft.log.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// An open file of a [Disk]. Writes are durable when they return, so there is no sync that could be
-/// forgotten. Reads may run during a write.
+/// An open file of a [Disk]. Writes are durable when they return, so there is no fsync to forget.
+/// Reads may run concurrently with a write.
 public interface DiskFile extends AutoCloseable {
     /// Its name on the disk.
     String name();

@@ -26,16 +26,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 
-/// A [Disk] on a folder of the file system.
+/// A [Disk] on a directory of the file system.
 ///
-/// Files are filled with zeros when created and opened with `O_DSYNC`. So a write changes only
-/// data, and one system call makes it durable. Files that grow are synced on request. Files of
-/// whole pages that are new, or appended to, bypass the system's cache if possible. Do not
-/// interrupt threads that use these files: Java closes a file when its reader or writer is
-/// interrupted.
+/// Files are zero-filled when created and opened with `O_DSYNC`. So a write changes no metadata,
+/// and one system call makes it durable. Growing files are fsynced on request. Page-aligned files
+/// that are new, or appended to, bypass the page cache if possible. Do not interrupt threads that
+/// use these files: the JDK closes a channel when its reader or writer is interrupted.
 public final class FileDisk implements Disk {
-    /// The end of the name of a file that is still being filled. After a crash, such files are
-    /// deleted.
+    /// The suffix of a file that is still being filled. Such files are deleted after a crash.
     private static final String UNFINISHED = ".part";
 
     private static final String SPARE = "spare" + UNFINISHED;
@@ -49,14 +47,15 @@ public final class FileDisk implements Disk {
         this.preallocated = new PreallocatedFile(directory.resolve(SPARE));
     }
 
-    /// Opens a folder, and creates it if necessary. Deletes files that a crash left unfinished, so
-    /// only one disk may use a folder at a time. [DataDirectory] ensures that.
+    /// Opens a directory, and creates it if necessary. Deletes files that a crash left unfinished,
+    /// so only one disk may use a directory at a time. [DataDirectory] ensures that.
     public static FileDisk open(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
             sync(
                     requireNonNull(
-                            directory.toAbsolutePath().getParent(), "a new folder has a parent"));
+                            directory.toAbsolutePath().getParent(),
+                            "a new directory has a parent"));
         }
         var disk = new FileDisk(directory);
         for (var name : disk.names()) {
@@ -67,7 +66,7 @@ public final class FileDisk implements Disk {
         return disk;
     }
 
-    /// Creates a folder and its parents, durably.
+    /// Creates a directory and its parents, durably.
     static void createDirectory(Path directory) throws IOException {
         var above = directory.getParent();
         if (Files.isDirectory(directory) || above == null) {
@@ -78,14 +77,14 @@ public final class FileDisk implements Disk {
         sync(above);
     }
 
-    /// What a file shall hold.
+    /// Writes the content of a file.
     public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /// Saves a file that only its owner can read. It appears when it is complete and on the disk.
+    /// Atomically and durably saves a file that only its owner can read.
     ///
-    /// @param unfinished its name until then
+    /// @param unfinished its temporary name
     public static void save(Path unfinished, Path file, Content content) throws IOException {
         try (var channel = createPrivate(unfinished)) {
             content.writeTo(Channels.newOutputStream(channel));
@@ -97,10 +96,11 @@ public final class FileDisk implements Disk {
         rename(unfinished, file);
     }
 
-    /// In place of a file with this name.
+    /// Replaces an existing file of this name.
     private static FileChannel createPrivate(Path file) throws IOException {
         Files.deleteIfExists(file);
-        var directory = requireNonNull(file.toAbsolutePath().getParent(), "a file is in a folder");
+        var directory =
+                requireNonNull(file.toAbsolutePath().getParent(), "a file has a parent directory");
         return FileChannel.open(file, Set.of(CREATE_NEW, WRITE), forOwner(directory, "rw-------"));
     }
 
@@ -114,10 +114,10 @@ public final class FileDisk implements Disk {
                 : new FileAttribute<?>[0];
     }
 
-    /// Gives a file its final name, also after a power failure. Its content must be durable.
+    /// Durably renames a file to its final name. Its content must already be durable.
     public static void rename(Path unfinished, Path file) throws IOException {
         Files.move(unfinished, file, ATOMIC_MOVE);
-        sync(requireNonNull(file.toAbsolutePath().getParent(), "a file is in a folder"));
+        sync(requireNonNull(file.toAbsolutePath().getParent(), "a file has a parent directory"));
     }
 
     @Override
@@ -149,7 +149,7 @@ public final class FileDisk implements Disk {
         return direct == null ? open(name) : direct;
     }
 
-    /// The system's cache may hold a file in pages of megabytes, and go through a whole page for
+    /// The page cache may hold a file in folios of several megabytes, and process a whole one for
     /// each write.
     @Override
     public DiskFile reopenToAppend(DiskFile file, long end) throws IOException {
@@ -175,8 +175,8 @@ public final class FileDisk implements Disk {
         return buffers;
     }
 
-    /// Does the exception mean that the disk is full? The JDK only has the system's message for
-    /// that.
+    /// Whether the exception means that the disk is full. The JDK exposes only the operating
+    /// system's message for that.
     public static boolean isFull(IOException failure) {
         var reason =
                 failure instanceof FileSystemException known
@@ -188,7 +188,8 @@ public final class FileDisk implements Disk {
 
     private DiskFullException full(String name, long bytes) {
         return new DiskFullException(
-                "the disk is full: %s needs %,d bytes in %s and %,d are free; make room there"
+                ("the disk is full: %s needs %,d bytes in %s and %,d are free;"
+                                + " free up disk space")
                         .formatted(name, bytes, directory, directory.toFile().getUsableSpace()));
     }
 
@@ -243,13 +244,12 @@ public final class FileDisk implements Disk {
     private Path path(String name) {
         var path = directory.resolve(name).normalize();
         if (!directory.equals(path.getParent())) {
-            throw new IllegalArgumentException("a file of a disk has a plain name, not " + name);
+            throw new IllegalArgumentException("a file name must not contain a path, got " + name);
         }
         return path;
     }
 
-    /// Deletes a folder with all that is in it, if it exists. Not durable before [#sync] of the
-    /// folder above.
+    /// Deletes a directory recursively, if it exists. Not durable before [#sync] of its parent.
     public static void deleteDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             try (var files = Files.list(directory)) {
@@ -261,7 +261,7 @@ public final class FileDisk implements Disk {
         Files.deleteIfExists(directory);
     }
 
-    /// Makes the names in a folder durable.
+    /// Fsyncs a directory, which makes its file names durable.
     public static void sync(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, READ)) {
             channel.force(true);
@@ -306,7 +306,7 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /// Appended data is not durable before the next sync.
+    /// Appended data is not durable before the next fsync.
     private final class AppendedFile implements GrowingFile {
         private final String name;
         private final FileChannel channel;
@@ -349,7 +349,7 @@ public final class FileDisk implements Disk {
         @Override
         public void sync() throws IOException {
             try {
-                channel.force(false); // The size counts as data.
+                channel.force(false); // fdatasync also covers the size.
             } catch (IOException failure) {
                 throw isFull(failure) ? full(name, 0) : failure;
             }

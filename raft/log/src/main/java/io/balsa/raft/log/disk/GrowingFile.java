@@ -3,11 +3,11 @@ package io.balsa.raft.log.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// An open file of a [Disk] that grows at its end, for large data. Appended data is durable after
-/// the next [#sync()].
+/// An append-only file of a [Disk], for large data. Appended data is durable after the next
+/// [#sync()].
 ///
-/// After a crash, everything up to the last sync is intact. What follows may be cut off at any
-/// byte, and any of its sectors may be zero. Append in large pieces, because nothing is buffered.
+/// After a crash, everything up to the last fsync is intact. What follows may be truncated at any
+/// byte, and any of its sectors may be zero. Append in large chunks, because nothing is buffered.
 public interface GrowingFile extends AutoCloseable {
     String name();
 
@@ -22,13 +22,13 @@ public interface GrowingFile extends AutoCloseable {
     /// Shortens the file. Durable after the next sync.
     void truncate(long bytes) throws IOException;
 
-    /// Makes everything durable. After an [IOException], it is unknown what was written since the
-    /// last sync, and a second attempt proves nothing.
+    /// Fsyncs the file. After an [IOException], it is unknown what was written since the last
+    /// fsync, and a retry proves nothing.
     ///
     /// @throws DiskFullException when the disk turns out to be full only now
     void sync() throws IOException;
 
-    /// Closes the file without a sync.
+    /// Closes the file without an fsync.
     @Override
     void close() throws IOException;
 }

@@ -14,16 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
-/// A file of zeros that is filled on a thread of its own, so that the next user does not wait for
-/// that. It is filled no faster than necessary, because other writes wait for the same disk.
+/// A file that is zero-filled on a background thread, so that the next user does not wait for that.
+/// It is filled no faster than necessary, because other writes compete for the same disk.
 final class PreallocatedFile {
     /// A smaller file is filled faster than a thread starts.
     private static final long BYTES_MIN = 1 << 20;
 
-    /// Other writes wait for one piece at most.
+    /// Other writes wait for one chunk at most.
     private static final int CHUNK_BYTES = 256 << 10;
 
-    /// The pause after a piece that is not needed yet. It limits the rate to 64 MiB/s.
+    /// The pause after a chunk that is not needed yet. It limits the rate to 64 MiB/s.
     private static final long PAUSE_NANOS = 4_000_000;
 
     private final Path path;
@@ -84,7 +84,7 @@ final class PreallocatedFile {
         fillWithZeros(path, bytes, _ -> {});
     }
 
-    /// Fills a new file piece by piece. All at once would delay every other write.
+    /// Fills a new file chunk by chunk. One large write would delay all others.
     private static void fillWithZeros(Path path, long bytes, LongConsumer onChunk)
             throws IOException {
         try (var channel = create(path, bytes)) {
@@ -100,7 +100,7 @@ final class PreallocatedFile {
         }
     }
 
-    /// Zeros in the system's cache would all be written to disk at once in the end.
+    /// Zeros in the page cache would all be flushed in one burst at the end.
     private static FileChannel create(Path path, long bytes) throws IOException {
         var direct =
                 bytes % DirectFile.PAGE_BYTES == 0

@@ -3,15 +3,15 @@ package io.balsa.raft.log.disk;
 import java.io.IOException;
 import java.util.function.Predicate;
 
-/// Files that were found damaged. They are kept under another name for people who want to save
-/// something from them, until the member has all its data again.
+/// Corrupt files. They are kept under another name, so that an operator can salvage data from them,
+/// until the member has recovered all its data.
 public final class QuarantinedFiles {
     private static final String SUFFIX = ".damaged";
 
     private QuarantinedFiles() {}
 
-    /// Renames the files that `which` selects. A file that was set aside under the same name before
-    /// stays, and the new one is deleted, because it came from another member meanwhile.
+    /// Renames the files that `which` selects. If a file of the same name is already quarantined,
+    /// it stays and the new one is deleted, because its content has since come from another member.
     public static void quarantine(Disk disk, Predicate<String> which) throws IOException {
         for (var name : disk.list()) {
             if (!which.test(name)) {
@@ -25,7 +25,7 @@ public final class QuarantinedFiles {
         }
     }
 
-    /// Deletes all that were set aside.
+    /// Deletes all quarantined files.
     public static void delete(Disk disk) throws IOException {
         for (var name : disk.list()) {
             if (name.endsWith(SUFFIX)) {

@@ -9,17 +9,16 @@ import java.io.IOException;
 public interface LogFiles {
     /// Opens the log, or creates it.
     ///
-    /// @throws CorruptLogException when something that was durable is damaged; nothing is changed
-    ///   then
+    /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
     LogStore open() throws IOException;
 
-    /// Begins a new log where the present one is damaged, and sets its files aside. The ballot says
-    /// from now on that the member has lost something. After a crash in between, the log is still
-    /// damaged, or new.
+    /// Replaces a corrupt log with an empty one, and quarantines its files. From then on, the
+    /// ballot records that the member has lost data. After a crash in between, the log is either
+    /// still corrupt or new.
     ///
-    /// @throws CorruptLogException when the log must not be used any more, damaged or not
+    /// @throws CorruptLogException when the log is marked unusable, whether corrupt or not
     void replace() throws IOException;
 
-    /// Deletes the files that were set aside.
+    /// Deletes the quarantined files.
     void deleteQuarantined() throws IOException;
 }

@@ -18,25 +18,25 @@ import java.util.List;
 /// @param repairs what was repaired, one sentence each. Usually empty
 public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> repairs)
         implements AutoCloseable {
-    /// A damaged snapshot, and then a log that needs it.
+    /// A corrupt snapshot, and then a log that depends on it.
     private static final int REPAIRS_MAX = 2;
 
     private static final String QUARANTINED =
-            " Set aside as .damaged; the other members send the data again.";
+            " Quarantined as .damaged; the other members will resend the" + " data.";
 
-    /// So an operator knows why there is no leader although all members run.
+    /// Tells an operator why there is no leader although all members are running.
     private static final String NO_VOTES =
-            " The end of the log is lost, too, so this member gives no votes until then: a"
-                    + " majority without it must run.";
+            " The end of the log is also lost, so this member grants no votes"
+                    + " until then: a majority must be running without it.";
 
-    /// Opens both. If `isRepairing`, damaged files are set aside. The member then knows that it has
-    /// lost something ([io.balsa.raft.core.Ballot]): until a leader has sent it everything that is
-    /// committed, it does not lead, and votes for nobody who lacks what it had. So use this only if
-    /// the group has other members.
+    /// Opens both. If `isRepairing`, corrupt files are quarantined. The member then records that it
+    /// has lost data ([io.balsa.raft.core.Ballot]): until a leader has sent it everything that is
+    /// committed, it does not lead, and votes for no candidate that lacks what it had. So use this
+    /// only if the group has other members.
     ///
-    /// @throws CorruptLogException when the log is damaged, or must not be used any more; nothing
-    ///   is changed then
-    /// @throws CorruptSnapshotException when the newest snapshot is damaged; nothing is changed
+    /// @throws CorruptLogException when the log is corrupt or marked unusable; nothing is changed
+    ///   then
+    /// @throws CorruptSnapshotException when the newest snapshot is corrupt; nothing is changed
     ///   then
     public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
             throws IOException {
@@ -53,7 +53,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    /// A crash in between does no harm: the next call goes on.
+    /// A crash in between is harmless: the next call resumes.
     private static MemberStores openAndRepair(LogFiles log, Disk snapshots) throws IOException {
         var repairs = new ArrayList<String>();
         while (true) {
@@ -103,7 +103,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     /// when it was opened.
     ///
     /// @throws CorruptLogException when the log needs a snapshot that is missing
-    /// @throws CorruptSnapshotException when the snapshot is damaged
+    /// @throws CorruptSnapshotException when the snapshot is corrupt
     public void verify() throws IOException {
         var covered = 0L;
         try (var newest = snapshots.open()) {
@@ -115,7 +115,8 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         var base = log.recovery().log().previous();
         if (base.index() > covered) {
             throw new CorruptLogException(
-                    "the log begins after entry %s, and the snapshot of that is missing"
+                    ("the log begins after entry %s, but the snapshot that covers it"
+                                    + " is missing")
                             .formatted(base));
         }
     }

@@ -1,4 +1,4 @@
-/// Replaces damaged files of a member, so that other members send their content again. Start with
+/// Replaces a member's corrupt files, so that other members resend their content. Start with
 /// [io.balsa.raft.log.repair.MemberStores].
 @NullMarked
 package io.balsa.raft.log.repair;

@@ -16,9 +16,9 @@ import java.nio.ByteBuffer;
 
 /// The ballot on disk, in two copies (see [TwoCopyFile]): the term (8 bytes; the highest bit is set
 /// while the member is unproven), and the member voted for or 0 (8; the highest bit is set while it
-/// replaces damaged data).
+/// is repairing corrupt data).
 ///
-/// Then a second file says with which entry the damaged log ended.
+/// During a repair, a second file records the last entry of the corrupt log.
 final class BallotFile implements AutoCloseable {
     private static final int CONTENT_BYTES = 16;
     private static final long UNPROVEN = Long.MIN_VALUE;
@@ -38,7 +38,7 @@ final class BallotFile implements AutoCloseable {
         this.current = decoded(file.content(), lost);
     }
 
-    /// Does the file exist? It does once [#create(Disk)] has returned, also after a crash.
+    /// Whether the file exists. It does once [#create(Disk)] has returned, even after a crash.
     static boolean exists(Disk disk) throws IOException {
         return disk.exists(DESCRIPTOR.name());
     }
@@ -51,7 +51,7 @@ final class BallotFile implements AutoCloseable {
 
     /// Reads the ballot. Changes nothing.
     ///
-    /// @throws CorruptLogException when both copies are damaged
+    /// @throws CorruptLogException when both copies are corrupt
     static BallotFile open(Disk disk) throws IOException {
         return new BallotFile(TwoCopyFile.open(disk, DESCRIPTOR), lost(disk));
     }
@@ -68,8 +68,8 @@ final class BallotFile implements AutoCloseable {
         }
     }
 
-    /// Notes that the member has lost something of its log. Durable when this returns. If the
-    /// ballot is damaged too, the member begins without a term.
+    /// Records that the member has lost part of its log. Durable when this returns. If the ballot
+    /// is also corrupt, the member restarts without a term.
     ///
     /// @param last the last entry of the log, or [Ballot#UNKNOWN]
     static void recordCorruption(Disk disk, EntryId last) throws IOException {
@@ -84,7 +84,7 @@ final class BallotFile implements AutoCloseable {
                 }
                 return;
             } catch (CorruptLogException _) {
-                // It is written anew.
+                // It is recreated below.
             }
         }
         recordLost(disk, Ballot.UNKNOWN);
@@ -92,13 +92,13 @@ final class BallotFile implements AutoCloseable {
                 .close();
     }
 
-    /// This counts only while the ballot says that something was lost.
+    /// Only meaningful while the ballot records a loss.
     private static void recordLost(Disk disk, EntryId last) throws IOException {
         var content = ByteBuffer.allocate(CONTENT_BYTES).putLong(last.term()).putLong(last.index());
         TwoCopyFile.create(disk, LOST_DESCRIPTOR, content.array()).close();
     }
 
-    /// Repairs a copy that is damaged, or older than the other after a crash.
+    /// Repairs a copy that is corrupt, or older than the other after a crash.
     ///
     /// @return whether there was one
     boolean repair() throws IOException {
@@ -112,7 +112,7 @@ final class BallotFile implements AutoCloseable {
     /// Replaces the ballot. Durable when this returns. After a crash before that, it is the old or
     /// the new one.
     void write(Ballot ballot) throws IOException {
-        check(ballot.term() >= current.term(), "the term of a ballot never falls");
+        check(ballot.term() >= current.term(), "the term of a ballot never decreases");
         file.write(encoded(ballot));
         current = ballot;
     }

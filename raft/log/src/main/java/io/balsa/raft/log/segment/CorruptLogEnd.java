@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/// Finds the last entry of a log that is damaged somewhere before it. The last frame says with
-/// which entry the log ended, and it can be read without those before it.
+/// Finds the last entry of a log that is corrupt somewhere before it. The last frame identifies
+/// that entry, and can be read without the frames before it.
 final class CorruptLogEnd {
     private final Segment segment;
     private final FileWindow window;
@@ -23,7 +23,7 @@ final class CorruptLogEnd {
         window = new FileWindow(segment.file(), segment.bytes());
     }
 
-    /// The last entry, or [Ballot#UNKNOWN] if the end of the log is damaged, too.
+    /// The last entry, or [Ballot#UNKNOWN] if the end of the log is also corrupt.
     static EntryId of(Disk disk) throws IOException {
         var isLast = true;
         for (var name : disk.list().reversed()) {
@@ -45,15 +45,15 @@ final class CorruptLogEnd {
     private static Segment open(DiskFile file) throws IOException {
         var header = SegmentHeader.read(file);
         if (header.bytes() != file.size()) {
-            throw LogFormat.corruption(file.name(), file.size(), "the file is cut off");
+            throw LogFormat.corruption(file.name(), file.size(), "the file is truncated");
         }
         return new Segment(header, file);
     }
 
-    /// The last entry when this segment ended. Null if it was never used: then the one before it
-    /// knows.
+    /// The last entry at the end of this segment. Null if it was never used: the previous segment
+    /// has it then.
     ///
-    /// @param isLast does no segment follow? Then a seal means that one is missing
+    /// @param isLast whether no segment follows; a seal then means that one is missing
     private @Nullable EntryId lastEntry(boolean isLast) throws IOException {
         var end = window.contentEnd(SegmentHeader.BYTES, segment.bytes());
         var mark = markBefore(end);

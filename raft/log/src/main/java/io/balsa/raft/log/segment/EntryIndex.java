@@ -28,7 +28,7 @@ final class EntryIndex {
     ///
     /// @param offsets the position of each record in the file
     /// @param bytes from the first position to the end of the last record
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares runs.
+    @SuppressWarnings("ArrayRecordComponent") // Runs are never compared.
     private record Run(Segment segment, long firstIndex, int[] offsets, int bytes) {}
 
     /// Adds a frame of `segment`. It replaces all entries from `firstIndex` on. Its records begin
@@ -36,7 +36,7 @@ final class EntryIndex {
     synchronized void replace(Segment segment, int offset, long firstIndex, int[] payloadBytes) {
         check(
                 firstIndex > baseIndex && firstIndex <= lastIndex + 1,
-                "a frame leaves no hole before it");
+                "a frame leaves no gap before it");
         truncateAfter(firstIndex - 1);
         if (payloadBytes.length == 0) {
             return;
@@ -118,7 +118,7 @@ final class EntryIndex {
 
     /// Finds what to read, and keeps its segments open until they are released.
     private synchronized List<Run> acquire(long firstIndex, long lastIndex, long bytesMax) {
-        check(firstIndex >= 1 && firstIndex <= lastIndex, "a read asks for some entries");
+        check(firstIndex >= 1 && firstIndex <= lastIndex, "a read requests a non-empty range");
         var runs = new ArrayList<Run>();
         if (firstIndex <= baseIndex || firstIndex > this.lastIndex) {
             return runs;
@@ -157,7 +157,7 @@ final class EntryIndex {
         file.read(offset, bytes);
         if (bytes.hasRemaining()) {
             throw LogFormat.corruption(
-                    file.name(), offset + bytes.position(), "the file is cut off");
+                    file.name(), offset + bytes.position(), "the file is truncated");
         }
         for (var i = 0; i < run.offsets().length; i++) {
             var place = run.offsets()[i];
@@ -176,10 +176,7 @@ final class EntryIndex {
                 || header.recordBytes() > bytes.remaining()
                 || LogFormat.crc(bytes.slice(start + 4, header.recordBytes() - 4))
                         != header.crc()) {
-            throw LogFormat.corruption(
-                    file.name(),
-                    offset,
-                    "entry " + index + " does not read back as it was written");
+            throw LogFormat.corruption(file.name(), offset, "entry " + index + " is corrupt");
         }
         var payload = bytes.slice(start + LogFormat.SLOT_BYTES, header.payloadBytes());
         ZeroSectorMask.toggle(payload, header.mask());

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Reads a file from front to back in large pieces.
+/// Reads a file sequentially in large chunks.
 final class FileWindow {
     private static final int WINDOW_BYTES_MAX = 1 << 20;
 
@@ -42,7 +42,7 @@ final class FileWindow {
         file.read(offset, window);
         if (window.hasRemaining()) {
             throw LogFormat.corruption(
-                    file.name(), offset + window.position(), "the file is cut off");
+                    file.name(), offset + window.position(), "the file is truncated");
         }
         window.flip();
         start = offset;
@@ -68,7 +68,7 @@ final class FileWindow {
         return copy.flip();
     }
 
-    /// Does the file contain only zeros from `offset` to `end`?
+    /// Whether the file contains only zeros from `offset` to `end`.
     boolean isEmpty(int offset, int end) throws IOException {
         return contentEnd(offset, end) == offset;
     }

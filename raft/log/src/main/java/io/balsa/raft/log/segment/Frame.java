@@ -12,11 +12,11 @@ import java.util.List;
 
 /// A complete frame that was read from disk.
 ///
-/// @param offset the position of its opening mark
-/// @param chain the sum of its closing mark
+/// @param offset the position of its opening marker
+/// @param chain the checksum of its closing marker
 record Frame(int offset, FrameMarker opening, List<RecordHeader> records, int chain) {
     /// The frame that begins with `opening` at the end of `segment`, or null if any part of it is
-    /// damaged or missing.
+    /// corrupt or missing.
     static @Nullable Frame read(FileWindow window, Segment segment, FrameMarker opening)
             throws IOException {
         var offset = segment.end();

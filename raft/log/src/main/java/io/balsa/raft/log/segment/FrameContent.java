@@ -37,7 +37,7 @@ record FrameContent(@Nullable EntryId base, long nextIndex, List<Entry> entries)
         return base == null && entries.isEmpty();
     }
 
-    /// The size of a single frame with all of this content, including both marks.
+    /// The size of a single frame with all of this content, including both markers.
     long frameBytes() {
         long bytes = (long) entriesOffset() + LogFormat.SLOT_BYTES;
         for (var entry : entries) {
@@ -46,7 +46,7 @@ record FrameContent(@Nullable EntryId base, long nextIndex, List<Entry> entries)
         return bytes;
     }
 
-    /// As many of the entries as a frame of `freeBytes` bytes holds.
+    /// As many of the entries as fit into a frame of `freeBytes`.
     FrameContent fitting(int freeBytes) {
         long bytes = (long) entriesOffset() + LogFormat.SLOT_BYTES;
         var count = 0;

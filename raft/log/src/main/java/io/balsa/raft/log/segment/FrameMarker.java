@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// A slot that marks the beginning or end of a frame, or the end of a full segment.
+/// A slot that marks the start or end of a frame, or the end of a full segment.
 ///
-/// @param previous the sum of the mark or record before this one
-/// @param firstIndex the index of the frame's first record; the frame drops earlier entries from
-///   there on
-/// @param frameBytes the size of the frame with both marks
+/// @param previous the checksum of the preceding marker or record
+/// @param firstIndex the index of the frame's first record; the frame truncates earlier entries
+///   from there on
+/// @param frameBytes the size of the frame with both markers
 /// @param records the number of records in the frame
 record FrameMarker(Kind kind, int previous, long firstIndex, int frameBytes, int records) {
     /// Each code ends with a byte that one flipped bit cannot turn into zero.
@@ -37,7 +37,8 @@ record FrameMarker(Kind kind, int previous, long firstIndex, int frameBytes, int
         }
     }
 
-    /// The position of a mark. It is part of its sum, so a mark is only valid in its place.
+    /// The position of a marker. Its checksum covers this, so a marker is valid only at its
+    /// position.
     record Place(long segment, int offset) {}
 
     static FrameMarker opening(int previous, int frameBytes, FrameContent content) {
@@ -49,12 +50,12 @@ record FrameMarker(Kind kind, int previous, long firstIndex, int frameBytes, int
         return new FrameMarker(Kind.SEAL, previous, 0, SLOT_BYTES, 0);
     }
 
-    /// The mark at the other end of the frame.
+    /// The marker at the other end of the frame.
     FrameMarker closing(int previous) {
         return new FrameMarker(Kind.CLOSING, previous, firstIndex, frameBytes, records);
     }
 
-    /// Writes this mark into the slot at `at`, and returns its sum.
+    /// Writes this marker into the slot at `at`, and returns its checksum.
     int put(ByteBuffer buffer, int at, Place place) {
         buffer.putLong(at, LogFormat.twoInts(0, previous));
         buffer.putLong(at + 8, firstIndex);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Writes frames: a batch of entries between two marks. A frame that fits into the buffer is one
+/// Writes frames: a batch of entries between two markers. A frame that fits into the buffer is one
 /// write. A larger one is several, each durable before the next.
 final class FrameWriter {
     /// Enough for the largest usual batch: 1 MiB of payload, with headers.
@@ -74,7 +74,7 @@ final class FrameWriter {
         }
     }
 
-    /// Computes the sum of the record in place, and writes it to its beginning.
+    /// Computes the checksum of the record in place, and writes it to the record's start.
     private int writeChecksum(int start, int end) {
         crc.reset();
         LogFormat.add(crc, buffer, start + Integer.BYTES, end);
@@ -83,7 +83,8 @@ final class FrameWriter {
         return sum;
     }
 
-    /// Writes a payload after its header at `at`, in several writes. The sum is part of the first.
+    /// Writes a payload after its header at `at`, in several writes. The checksum is part of the
+    /// first.
     private int putInChunks(Target target, int at, ByteBuffer payload) throws IOException {
         var padding = ByteBuffer.wrap(ZEROS, 0, -payload.remaining() & (SLOT_BYTES - 1));
         crc.reset();
@@ -104,7 +105,7 @@ final class FrameWriter {
         return copy;
     }
 
-    /// For a buffer that is neither direct nor shows its array, the JDK would allocate memory.
+    /// For a buffer that is neither direct nor exposes its array, the JDK would allocate.
     private void add(ByteBuffer bytes) {
         if (bytes.isDirect() || bytes.hasArray()) {
             crc.update(bytes);

@@ -16,8 +16,8 @@ import java.nio.ByteBuffer;
 final class LogBaseFile implements AutoCloseable {
     /// Where the log on disk begins.
     ///
-    /// @param segment the number of its first segment; earlier ones are not needed any more
-    /// @param chain the sum of the last mark before that segment; 0 before the very first
+    /// @param segment the number of its first segment; earlier ones are no longer needed
+    /// @param chain the checksum of the last marker before that segment; 0 before the very first
     /// @param entry the last entry that was in none of these segments when this was written: the
     ///   log begins after it, unless a frame in one of them says otherwise
     record Base(long segment, int chain, EntryId entry) {
@@ -46,7 +46,7 @@ final class LogBaseFile implements AutoCloseable {
 
     /// Reads the base. Changes nothing.
     ///
-    /// @throws CorruptLogException when both copies are damaged
+    /// @throws CorruptLogException when both copies are corrupt
     static LogBaseFile open(Disk disk) throws IOException {
         if (!disk.exists(DESCRIPTOR.name())) {
             return new LogBaseFile(disk, null, Base.NONE);
@@ -56,7 +56,7 @@ final class LogBaseFile implements AutoCloseable {
     }
 
     /// Creates the file if it does not exist, so that purging needs no space later. Otherwise
-    /// repairs a copy that is damaged, or older than the other after a crash.
+    /// repairs a copy that is corrupt, or older than the other after a crash.
     ///
     /// @return whether there was one
     boolean repair() throws IOException {

@@ -5,26 +5,26 @@ import io.balsa.raft.log.CorruptLogException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Sizes and checksums that all parts of the log's format share. docs/internals/log-format.md
-/// describes the format, and proves that an incomplete write can be told from damage.
+/// Sizes and checksums shared by all parts of the log format. docs/internals/log-format.md
+/// describes the format, and proves that a torn write can be distinguished from corruption.
 final class LogFormat {
     static final int VERSION = 1;
 
     /// A disk writes a sector completely or not at all.
     static final int SECTOR_BYTES = 512;
 
-    /// Everything in a segment begins at a multiple of this, so that no mark and no record header
-    /// is in two sectors.
+    /// Everything in a segment is aligned to this, so that no marker or record header spans two
+    /// sectors.
     static final int SLOT_BYTES = 32;
 
     /// The largest payload of an entry.
     static final int PAYLOAD_BYTES_MAX = 1 << 30;
 
-    /// What an operator should do about damage.
+    /// What an operator should do about corruption.
     private static final String REMEDY =
-            " Nothing was changed. Keep a copy of this folder, check the disk, then remove"
-                    + " this member from the group and add it again under a new id with an empty"
-                    + " folder.";
+            " Nothing was changed. Keep a copy of this directory, check the"
+                    + " disk, then remove this member from the cluster and add it again"
+                    + " under a new id with an empty directory.";
 
     private LogFormat() {}
 
@@ -54,7 +54,7 @@ final class LogFormat {
     static void add(CRC32C crc, ByteBuffer buffer, int start, int end) {
         var position = buffer.position();
         var limit = buffer.limit();
-        crc.update(buffer.limit(end).position(start)); // Without a slice for each sum.
+        crc.update(buffer.limit(end).position(start)); // Avoids allocating a slice.
         buffer.limit(limit).position(position);
     }
 

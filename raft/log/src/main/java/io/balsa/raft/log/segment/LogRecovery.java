@@ -34,7 +34,7 @@ final class LogRecovery {
     private final List<String> repairs = new ArrayList<>();
     private BaseSource baseSource = BaseSource.HEADER;
 
-    /// How the entry is known after which the log begins.
+    /// Where recovery learned the entry after which the log begins.
     private enum BaseSource {
         /// The header of the first segment names it.
         HEADER,
@@ -55,7 +55,7 @@ final class LogRecovery {
         return index;
     }
 
-    /// The repairs, as sentences for people.
+    /// The repairs, as human-readable sentences.
     List<String> repairs() {
         return repairs;
     }
@@ -69,9 +69,9 @@ final class LogRecovery {
         return terms;
     }
 
-    /// Reads all segments, and removes an incomplete last write.
+    /// Reads all segments, and truncates a torn last write.
     ///
-    /// @param isNew was the only segment created a moment ago? Then its zeros are not read
+    /// @param isNew whether the only segment was just created; its zeros are not read then
     void run(boolean isNew) throws IOException {
         var names = new ArrayList<>(disk.list().stream().filter(Segment::isName).toList());
         names.removeIf(name -> Segment.isNameBefore(name, base.segment()));
@@ -108,15 +108,13 @@ final class LogRecovery {
             var header = SegmentHeader.read(file);
             if (header.number() != number || header.previous() != chain()) {
                 throw corruption(
-                        file.name(), 0, "the segment belongs to another place or another log");
+                        file.name(), 0, "the segment belongs to another position or another log");
             }
             if (segments.isEmpty()) {
                 resetAfter(header.lastEntry(), BaseSource.HEADER);
             } else if (!isLastEntry(header.lastEntry())) {
                 throw corruption(
-                        file.name(),
-                        0,
-                        "the segment follows another entry than " + terms.lastEntry());
+                        file.name(), 0, "the segment does not follow entry " + terms.lastEntry());
             }
             if (header.bytes() != file.size()) {
                 throw corruption(
@@ -160,27 +158,27 @@ final class LogRecovery {
                 || entry.index() != terms.base().index()
                 || (!terms.list().isEmpty() && entry.term() > terms.list().getFirst().term())) {
             throw scan.corruption(
-                    "the log begins behind %s here, and behind %s as its base was noted"
+                    ("the log begins after %s here, but after %s according to its base" + " file")
                             .formatted(terms.base(), base.entry()));
         }
         terms.setBase(entry);
     }
 
-    /// To continue in a new segment, it is created, the one before is sealed, and then it is used.
-    /// After a crash in between, it is empty and not part of the log yet.
+    /// A roll creates the new segment, seals the previous one, and only then writes to the new one.
+    /// After a crash in between, it is empty and not yet part of the log.
     private void undoIncompleteRoll(SegmentScan scan, long next, long last) throws IOException {
         if (next > last) {
             return;
         }
         var isTornFrame = scan.ending() == SegmentScan.Ending.TORN && !scan.isTornMark();
         if (next < last || isTornFrame || !isUnused(disk, Segment.name(next))) {
-            throw scan.corruption("the log ends here, though " + Segment.name(next) + " goes on");
+            throw scan.corruption("the log ends here, but continues in " + Segment.name(next) + "");
         }
         disk.delete(Segment.name(next));
-        repairs.add(Segment.name(next) + ": removed, it had been created and not used");
+        repairs.add(Segment.name(next) + ": removed an unused segment");
     }
 
-    /// Is the segment empty after its header?
+    /// Whether the segment is empty after its header.
     static boolean isUnused(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             var size = Math.toIntExact(file.size()) & -SLOT_BYTES;
@@ -194,17 +192,18 @@ final class LogRecovery {
             var name = segments.last().file().name();
             var offset = segments.last().end();
             repairs.add(
-                    "%s, offset %,d: took away %,d bytes of a write that a crash had cut short"
+                    "%s, offset %,d: truncated %,d bytes of a write torn by a crash"
                             .formatted(name, offset, scan.cut()));
         }
     }
 
-    /// Deletes segments that a crash left. The base is completely on disk before.
+    /// Deletes purged segments that a crash left behind. Both copies of the base must be durable
+    /// first.
     void deletePurged() throws IOException {
         for (var name : disk.list()) {
             if (Segment.isName(name) && Segment.isNameBefore(name, base.segment())) {
                 disk.delete(name);
-                repairs.add(name + ": removed, it had been purged");
+                repairs.add(name + ": removed a purged segment");
             }
         }
     }
@@ -216,7 +215,7 @@ final class LogRecovery {
         } else if (next <= terms.base().index() && next >= 1 && baseSource != BaseSource.RESET) {
             resetAfter(new EntryId(0, next - 1), BaseSource.CUT);
         } else if (next <= terms.base().index() || next > sizes.lastIndex() + 1) {
-            throw scan.corruption("a frame starts at entry " + next + " and leaves a hole");
+            throw scan.corruption("a frame starts at entry " + next + " and leaves a gap");
         } else {
             truncateAfter(next - 1);
         }

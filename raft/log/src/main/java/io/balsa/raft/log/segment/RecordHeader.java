@@ -12,19 +12,19 @@ import java.nio.ByteBuffer;
 /// The header before the payload of an entry.
 ///
 /// @param crc the CRC32C of everything else in the record: header, payload as stored, padding
-/// @param previous the sum of the mark or record before this one
+/// @param previous the checksum of the preceding marker or record
 /// @param mask the mask of the payload (see [ZeroSectorMask])
 record RecordHeader(
         int crc, int previous, EntryId id, int payloadBytes, RecordKind kind, int mask) {
 
-    /// Writes the header of an entry's record into the slot at `at`, and leaves room for the sum.
+    /// Writes the header of an entry's record into the slot at `at`, except for the checksum.
     static void put(ByteBuffer buffer, int at, Entry entry, int previous, int mask) {
         put(buffer, at, entry.id(), previous);
         var code = RecordKind.of(entry.kind()).code();
         buffer.putLong(at + 24, LogFormat.twoInts(entry.payloadBytes(), code << 24 | mask));
     }
 
-    /// Writes the record of a log's base into the slot at `at`, and returns its sum.
+    /// Writes the record of a log's base into the slot at `at`, and returns its checksum.
     static int putBase(ByteBuffer buffer, int at, EntryId base, int previous) {
         put(buffer, at, base, previous);
         buffer.putLong(at + 24, LogFormat.twoInts(0, RecordKind.BASE.code() << 24));
@@ -39,8 +39,8 @@ record RecordHeader(
         buffer.putLong(at + 16, id.term());
     }
 
-    /// The header in the first bytes of `slot`, or null if its values are impossible. Only the sum
-    /// over the whole record shows whether it is valid.
+    /// The header in the first bytes of `slot`, or null if its values are impossible. Only the
+    /// checksum over the whole record shows whether it is valid.
     static @Nullable RecordHeader at(ByteBuffer slot) {
         var start = slot.position();
         var kind = RecordKind.of(slot.get(start + 28));

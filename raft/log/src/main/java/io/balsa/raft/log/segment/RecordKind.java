@@ -46,6 +46,6 @@ enum RecordKind {
     }
 
     Entry.Kind entryKind() {
-        return requireNonNull(entryKind, "a base is no entry of the log");
+        return requireNonNull(entryKind, "a base record is not an entry");
     }
 }

@@ -7,7 +7,7 @@ import io.balsa.raft.log.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// One file of the log. Only the writer uses how far it is filled.
+/// One file of the log. Only the writer accesses its write position.
 final class Segment {
     /// The size of a segment without its frames: the header and the seal.
     static final int OVERHEAD_BYTES = SegmentHeader.BYTES + LogFormat.SLOT_BYTES;
@@ -48,7 +48,7 @@ final class Segment {
         return name.endsWith(SUFFIX);
     }
 
-    /// Is this the name of a segment with a lower number?
+    /// Whether this is the name of a segment with a lower number.
     static boolean isNameBefore(String name, long number) {
         return name.compareTo(name(number)) < 0 && name.matches("\\d{10}\\" + SUFFIX);
     }
@@ -67,14 +67,15 @@ final class Segment {
         advance(LogFormat.SLOT_BYTES, chain);
     }
 
-    /// Continues after written or found data: `bytes` more, which end with a mark of sum `chain`.
+    /// Advances past `bytes` of written or recovered data, which end with a marker whose checksum
+    /// is `chain`.
     void advance(int bytes, int chain) {
         end += bytes;
         this.chain = chain;
     }
 
-    /// The log goes on in this segment, which has only zeros after its end. Call it before anybody
-    /// else reads.
+    /// Prepares this segment, which has only zeros after its end, for appends. Call it before any
+    /// concurrent read.
     void reopenToAppend(Disk disk) throws IOException {
         file = disk.reopenToAppend(file, end);
     }
@@ -89,7 +90,7 @@ final class Segment {
         closeIfUnused();
     }
 
-    /// The file is deleted. Closes it as soon as nobody reads it any more.
+    /// The file was deleted. Closes it once its last reader is done.
     synchronized void retire() throws IOException {
         isRetired = true;
         closeIfUnused();
@@ -126,7 +127,7 @@ final class Segment {
         return end;
     }
 
-    /// The sum of the last mark.
+    /// The checksum of the last marker.
     int chain() {
         return chain;
     }

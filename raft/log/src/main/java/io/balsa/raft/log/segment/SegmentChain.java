@@ -40,8 +40,8 @@ final class SegmentChain implements AutoCloseable {
         return segments.getLast();
     }
 
-    /// Chooses as much of `content` as fits into the next frame, and makes room for it, with a new
-    /// segment if necessary. That is all of it, or as many entries as fit into a segment.
+    /// Chooses as much of `content` as fits into the next frame, rolling to a new segment if
+    /// necessary. That is all of it, or as many entries as fit into a segment.
     FrameContent reserve(FrameContent content, EntryId lastEntry) throws IOException {
         var bytes = content.frameBytes();
         if (bytes <= last().freeBytes()) {
@@ -64,7 +64,7 @@ final class SegmentChain implements AutoCloseable {
         }
     }
 
-    /// Continues in a new segment with room for a frame of `frameBytes`.
+    /// Rolls to a new segment with space for a frame of `frameBytes`.
     private void roll(long frameBytes, EntryId lastEntry) throws IOException {
         var bytes = Math.toIntExact(frameBytes + Segment.OVERHEAD_BYTES);
         var size = Math.max(segmentBytes, LogFormat.alignedUp(bytes, SegmentedLog.PAGE_BYTES));

@@ -10,9 +10,9 @@ import io.balsa.raft.log.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// The first sector of a segment: its number, and what comes before it.
+/// The first sector of a segment: its number, and what precedes it.
 ///
-/// @param previous the sum of the last mark in the segment before
+/// @param previous the checksum of the last marker in the previous segment
 /// @param lastEntry the last entry of the log when the segment was created
 /// @param bytes the size of the file
 record SegmentHeader(long number, int previous, EntryId lastEntry, int bytes) {
@@ -31,26 +31,26 @@ record SegmentHeader(long number, int previous, EntryId lastEntry, int bytes) {
 
     /// Reads the header of `file`.
     ///
-    /// @throws CorruptLogException when the header is damaged
-    /// @throws IOException when another version of Balsa wrote it
+    /// @throws CorruptLogException when the header is corrupt
+    /// @throws IOException when it has an unknown format version
     static SegmentHeader read(DiskFile file) throws IOException {
         var sector = ByteBuffer.allocate(BYTES);
         file.read(0, sector);
         if (sector.hasRemaining()) {
             throw corruption(
-                    file.name(), 0, "the file is cut off, it has %,d bytes".formatted(file.size()));
+                    file.name(), 0, "the file is truncated to %,d bytes".formatted(file.size()));
         }
         sector.clear();
         if (sector.getLong(0) != MAGIC) {
-            throw corruption(file.name(), 0, "this is no segment of a log");
+            throw corruption(file.name(), 0, "not a log segment");
         }
         if (sector.getInt(12) != sum(sector)) {
-            throw corruption(file.name(), 0, "the header of the segment is damaged");
+            throw corruption(file.name(), 0, "the segment header is corrupt");
         }
         if (sector.getInt(8) != VERSION) {
             throw new IOException(
-                    ("%s has format version %d and this program reads version %d: "
-                                    + "use the version of Balsa that wrote it")
+                    ("%s has format version %d, but this version of Balsa reads"
+                                    + " version %d: use the version that wrote it")
                             .formatted(file.name(), sector.getInt(8), VERSION));
         }
         return new SegmentHeader(

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/// What a file of the log contains.
+/// The result of verifying one log segment.
 ///
-/// @param entries the number of sound entries in it, also of those that were dropped later
+/// @param entries the number of intact entries in it, including those that were truncated later
 /// @param firstIndex the lowest index of these entries; 0 if there are none
 /// @param lastIndex the highest index of these entries; 0 if there are none
-/// @param corruption each damaged place, with the entries around it. If the header of the file is
-///   damaged, the file is cut off, or a hundred places are damaged, nothing after that is looked at
+/// @param corruption each corrupt region, with the entries around it. The scan stops at a corrupt
+///   header, at the end of a truncated file, or after a hundred corrupt regions
 public record SegmentReport(
         String file, long entries, long firstIndex, long lastIndex, List<String> corruption) {
-    /// The search for the next sound frame may read all the rest of the file, for each of them.
+    /// For each one, the search for the next intact frame may read the whole rest of the file.
     private static final int PLACES_MAX = 100;
 
     /// The files of a log, in order.
@@ -27,8 +27,8 @@ public record SegmentReport(
         return disk.list().stream().filter(Segment::isName).toList();
     }
 
-    /// Reads one file by itself, so damage in another does not hide that in this one. Whether all
-    /// files fit together, [SegmentedLog#open] finds out. Changes nothing.
+    /// Reads one file in isolation, so that corruption in another does not hide any in this one.
+    /// [SegmentedLog#open] checks that the files fit together. Changes nothing.
     public static SegmentReport of(Disk disk, String name) throws IOException {
         var indexes = new LongSummaryStatistics();
         var corruption = new ArrayList<String>();
@@ -65,13 +65,13 @@ public record SegmentReport(
                 }
             }
         }
-        corruption.add("The rest of the file was not looked at.");
+        corruption.add("The rest of the file was not checked.");
     }
 
     private static String around(long before, @Nullable FrameMarker next) {
         return next == null
                 ? " It follows entry %d.".formatted(before)
-                : " It follows entry %d, and the file goes on with entry %d."
+                : " It follows entry %d, and the file continues with entry %d."
                         .formatted(before, next.firstIndex());
     }
 }

@@ -10,13 +10,12 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// Reads a segment from front to back, and decides whether unreadable data is an incomplete write
-/// or damage.
+/// Scans a segment, and decides whether unreadable data is a torn write or corruption.
 ///
-/// Each write is durable before the next begins, so only the last one before a crash can be
-/// incomplete. Unwritten data is zero. So an unreadable part is an incomplete write only if some of
-/// it is missing and nothing follows. Everything else is damage. docs/internals/log-format.md has
-/// the full proof.
+/// Each write is durable before the next begins, so only the last one before a crash can be torn.
+/// Unwritten data is zero. So an unreadable region is a torn write only if part of it is missing
+/// and nothing follows it. Everything else is corruption. docs/internals/log-format.md has the full
+/// proof.
 final class SegmentScan {
     /// How a segment ends.
     enum Ending {
@@ -24,7 +23,7 @@ final class SegmentScan {
         OPEN,
         /// It is full, and another segment follows.
         SEALED,
-        /// The last write is incomplete.
+        /// The last write is torn.
         TORN
     }
 
@@ -39,9 +38,9 @@ final class SegmentScan {
         this.window = new FileWindow(segment.file(), segment.bytes());
     }
 
-    /// Reads the next frame, and moves `segment` after it. Null if there are no more.
+    /// Reads the next frame, and advances `segment` past it. Null if there are no more.
     ///
-    /// @throws CorruptLogException when something that was durable is damaged
+    /// @throws CorruptLogException when durable data is corrupt
     @Nullable Frame next() throws IOException {
         if (segment.bytes() - segment.end() < SLOT_BYTES) {
             return null;
@@ -52,12 +51,12 @@ final class SegmentScan {
             return null;
         }
         if (mark.previous() != segment.chain()) {
-            throw corruption("what is here does not continue what is before it");
+            throw corruption("the checksum chain is broken");
         }
         return switch (mark.kind()) {
             case SEAL -> sealed();
             case OPENING -> frame(mark);
-            case CLOSING -> throw corruption("a frame ends here and none began");
+            case CLOSING -> throw corruption("a closing marker has no opening marker");
         };
     }
 
@@ -69,7 +68,7 @@ final class SegmentScan {
 
     private @Nullable Frame frame(FrameMarker opening) throws IOException {
         if (opening.frameBytes() < 2 * SLOT_BYTES || opening.frameBytes() > segment.freeBytes()) {
-            throw corruption("a frame claims %,d bytes".formatted(opening.frameBytes()));
+            throw corruption("invalid frame size of %,d bytes".formatted(opening.frameBytes()));
         }
         var frame = Frame.read(window, segment, opening);
         if (frame != null) {
@@ -80,16 +79,16 @@ final class SegmentScan {
         return frame;
     }
 
-    /// The size of the frame is known. It is an incomplete write if some of it is missing and
-    /// nothing follows.
+    /// The size of the frame is known. It is a torn write if part of it is missing and nothing
+    /// follows.
     private void classifyUnreadableFrame(FrameMarker opening) throws IOException {
         var end = segment.end() + opening.frameBytes();
         contentEnd = window.contentEnd(segment.end(), segment.bytes());
         if (contentEnd > end) {
-            throw corruption("a frame does not read back, though more was written behind it");
+            throw corruption("a frame is corrupt: it is unreadable and more data follows it");
         }
         if (!hasHole(segment.end(), end)) {
-            throw corruption("a frame does not read back, though all of it was written");
+            throw corruption("a frame is corrupt: it is unreadable although fully written");
         }
         ending = Ending.TORN;
     }
@@ -120,7 +119,7 @@ final class SegmentScan {
         }
         if (!window.isEmpty(offset, offset + SLOT_BYTES)) {
             if (contentEnd > offset + SLOT_BYTES) {
-                throw corruption("the mark of a frame is damaged");
+                throw corruption("a frame marker is corrupt");
             }
             isTornMark = true;
         } else {
@@ -129,17 +128,18 @@ final class SegmentScan {
         ending = Ending.TORN;
     }
 
-    /// The mark is missing completely: its sector was never written, and everything after it
-    /// belongs to the same frame.
+    /// The marker is missing entirely. In a torn write, its sector was never written, and
+    /// everything after it belongs to the same frame.
     private void classifyMissingMark(int offset) throws IOException {
         if (!window.isEmpty(offset, Math.min(nextSector(offset), segment.bytes()))) {
-            throw corruption("the mark of a frame is gone, though more of its sector is there");
+            throw corruption(
+                    "a frame marker is missing although the rest of its sector is" + " present");
         }
         for (var at = offset + SLOT_BYTES; at < contentEnd; at += SLOT_BYTES) {
             var mark = FrameMarker.at(window.slot(at), segment.place(at));
             if (mark != null && !isEndOfThisFrame(mark, at + SLOT_BYTES)) {
                 throw corruption(
-                        "a frame is gone, though offset %,d holds a later one".formatted(at));
+                        "a frame is missing although offset %,d holds a later one".formatted(at));
             }
         }
     }
@@ -150,8 +150,8 @@ final class SegmentScan {
                 && end - mark.frameBytes() == segment.end();
     }
 
-    /// Goes on with the next frame after damage. A mark is only valid in its place, so no payload
-    /// is taken for one. Returns the mark, or null if no frame follows.
+    /// Skips to the next frame after corruption. A marker is valid only at its position, so no
+    /// payload is mistaken for one. Returns the marker, or null if no frame follows.
     @Nullable FrameMarker skipCorruption() throws IOException {
         for (var at = segment.end() + SLOT_BYTES;
                 at <= segment.bytes() - SLOT_BYTES;
@@ -170,15 +170,15 @@ final class SegmentScan {
         return ending;
     }
 
-    /// Was no more written than a part of one mark?
+    /// Whether only part of one marker was written.
     boolean isTornMark() {
         return isTornMark;
     }
 
-    /// Removes the remains of an incomplete write, so that the next one finds zeros. The mark is
-    /// removed last: if a crash comes in between, it still shows that the write was incomplete.
+    /// Zeroes the remains of a torn write, so that the next write finds zeros. The marker is zeroed
+    /// last: after a crash in between, it still identifies the write as torn.
     ///
-    /// @return the number of removed bytes
+    /// @return the number of bytes removed
     int cut() throws IOException {
         var afterMark = segment.end() + SLOT_BYTES;
         zero(afterMark, contentEnd);
@@ -202,7 +202,7 @@ final class SegmentScan {
         return payload;
     }
 
-    /// Damage at the present position.
+    /// Corruption at the current position.
     CorruptLogException corruption(String what) {
         return LogFormat.corruption(segment.file().name(), segment.end(), what);
     }

@@ -16,17 +16,38 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.List;
 
-/// The durable [LogStore]. It writes frames into segments of fixed size on a [Disk]. Each entry has
-/// a CRC32C that includes that of the entry before. docs/internals/log-format.md describes the
-/// format, and proves that after a crash the log is as before or as after the last write.
+/// The durable [LogStore]: a write-ahead log in preallocated, zero-filled segments on a [Disk].
 ///
-/// A write that fits into a segment is one frame, and after a crash it is there completely or not
-/// at all. A larger write is several frames, and after a crash only its drop and the first of its
-/// entries may be there. If the disk is too full for the next segment, a write fails with a
-/// [DiskFullException]. Repeat the same write later; nothing else may be written before it.
+/// A write is appended as a *frame*: its entries between two markers. The CRC32C of every marker
+/// and record covers that of its predecessor, also across segments. The ballot and the log's base
+/// are in small files that hold two copies each. docs/internals/log-format.md has the format and
+/// the proofs.
 ///
-/// Purging deletes whole segments. Purged entries stay as long as another entry in their segment is
-/// needed.
+/// **Invariants**
+///
+/// - Every disk write is durable before the next begins, so only the last one can be torn.
+/// - Everything after the end of the log is zero, and no written sector of a frame is.
+/// - Frames are never rewritten. A truncation or reset is a frame that supersedes earlier ones, so
+///   it is atomic with the entries that come with it.
+/// - The ballot of a write is durable before its entries. The base is durable before a segment is
+///   deleted. Purging deletes whole segments only, so purged entries may linger.
+///
+/// **Threads.** One thread at a time may call [#write] or [#purge]; it owns the write position, the
+/// ballot and base files and the list of segments. Any number of threads may [#read] concurrently.
+/// Readers share only the synchronized [EntryIndex], which learns of a frame once it is durable,
+/// and the reference counts that keep a deleted [Segment] open until its last reader is done. They
+/// hold no index lock during I/O.
+///
+/// **Crashes.** [#open] replays every frame. An unreadable last frame with an unwritten part is a
+/// torn write: it was never acknowledged, and is zeroed. Anything else unreadable is corruption:
+/// [CorruptLogException], with nothing changed (see [#replace]). A write that fits into a segment
+/// is one frame, which survives entirely or not at all; its ballot may survive alone. Of a larger
+/// write, the truncation and a prefix of the entries may survive. An interrupted roll is undone,
+/// and an interrupted purge is completed if its base was written.
+///
+/// **Failures.** If there is no space for the next segment, a write fails with a
+/// [DiskFullException]: retry the same write before any other. After any other I/O failure, all
+/// further writes and purges fail, because a retried fsync cannot be trusted.
 public final class SegmentedLog implements LogStore {
     /// The default size of a segment. A larger entry gets a larger segment.
     public static final int SEGMENT_BYTES = 64 << 20;
@@ -63,15 +84,14 @@ public final class SegmentedLog implements LogStore {
         this.terms = log.terms();
     }
 
-    /// Is there a log on `disk`, sound or damaged?
+    /// Whether there is a log on `disk`, intact or corrupt.
     public static boolean exists(Disk disk) throws IOException {
         return BallotFile.exists(disk) || disk.list().stream().anyMatch(Segment::isName);
     }
 
     /// Opens the log on `disk`, or creates one on an empty disk.
     ///
-    /// @throws CorruptLogException when something that was durable is damaged; nothing is changed
-    ///   then
+    /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
     public static SegmentedLog open(Disk disk) throws IOException {
         return open(disk, SEGMENT_BYTES);
     }
@@ -84,7 +104,8 @@ public final class SegmentedLog implements LogStore {
                 || segmentBytes > SEGMENT_BYTES_MAX
                 || segmentBytes % PAGE_BYTES != 0) {
             throw new IllegalArgumentException(
-                    "a segment has a multiple of 4 KiB, at most 1 GiB, not %,d bytes"
+                    ("the segment size must be a multiple of 4 KiB and at most 1 GiB,"
+                                    + " got %,d bytes")
                             .formatted(segmentBytes));
         }
         UnusableMarkerFile.check(disk);
@@ -101,10 +122,10 @@ public final class SegmentedLog implements LogStore {
             var log = new LogRecovery(disk, bases.base(), segments);
             log.run(isNew);
             if (ballots.repair()) {
-                log.repairs().add("ballot: wrote one copy again from the other");
+                log.repairs().add("ballot: restored one copy from the other");
             }
             if (bases.repair()) {
-                log.repairs().add("base: wrote one copy again from the other");
+                log.repairs().add("base: restored one copy from the other");
             }
             log.deletePurged();
             return new SegmentedLog(ballots, bases, segments, new FrameWriter(segmentBytes), log);
@@ -121,7 +142,7 @@ public final class SegmentedLog implements LogStore {
         for (var name : disk.list()) {
             if (Segment.isName(name)
                     && !(name.equals(first) && LogRecovery.isUnused(disk, first))) {
-                throw LogFormat.corruption(name, 0, "there is a log here, and no ballot");
+                throw LogFormat.corruption(name, 0, "the log exists but its ballot is missing");
             }
         }
         disk.delete(first);
@@ -134,12 +155,12 @@ public final class SegmentedLog implements LogStore {
         Segment.create(disk, header).file().close();
     }
 
-    /// Begins a new log where the present one is damaged, and sets its files aside. The ballot says
-    /// from now on that the member has lost something. This is on disk first, so after a crash in
-    /// between, the log is still damaged, or new.
+    /// Replaces a corrupt log with an empty one, and quarantines its files. The ballot first
+    /// records that the member has lost data, so after a crash in between, the log is either still
+    /// corrupt or new.
     ///
     /// @param segmentBytes the size of new segments
-    /// @throws CorruptLogException when the log must not be used any more, damaged or not
+    /// @throws CorruptLogException when the log is marked unusable, whether corrupt or not
     public static void replace(Disk disk, int segmentBytes) throws IOException {
         UnusableMarkerFile.check(disk);
         BallotFile.recordCorruption(disk, CorruptLogEnd.of(disk));
@@ -194,7 +215,8 @@ public final class SegmentedLog implements LogStore {
 
     private void checkUsable() throws IOException {
         if (failure != null) {
-            throw new IOException("an earlier write failed, so this log takes no more", failure);
+            throw new IOException(
+                    "the log accepts no more writes after an earlier write failure", failure);
         }
     }
 
@@ -203,13 +225,13 @@ public final class SegmentedLog implements LogStore {
                 write.keepThrough() >= terms.base().index()
                         && (write.reset() != null
                                 || write.keepThrough() <= terms.lastEntry().index()),
-                "a write keeps entries that are there");
+                "a write keeps only existing entries");
         var index = write.keepThrough();
         var term = write.reset() == null ? terms.termAt(index) : write.reset().term();
         for (var entry : write.entries()) {
             index++;
-            check(entry.id().index() == index, "entries follow each other without a hole");
-            check(entry.id().term() >= term, "terms never fall within a log");
+            check(entry.id().index() == index, "entries are contiguous");
+            check(entry.id().term() >= term, "terms never decrease within a log");
             check(
                     entry.payloadBytes() <= LogFormat.PAYLOAD_BYTES_MAX,
                     "a payload has at most 1 GiB");

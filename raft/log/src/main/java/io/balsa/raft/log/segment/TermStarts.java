@@ -14,8 +14,8 @@ final class TermStarts {
     private long lastIndex;
 
     void append(EntryId id) {
-        check(id.index() == lastIndex + 1, "entries follow each other without a hole");
-        check(id.term() >= lastTerm(), "terms never fall within a log");
+        check(id.index() == lastIndex + 1, "entries are contiguous");
+        check(id.term() >= lastTerm(), "terms never decrease within a log");
         if (starts.isEmpty() || id.term() > lastTerm()) {
             starts.add(id);
         }
@@ -25,7 +25,7 @@ final class TermStarts {
     void truncateAfter(long keepThrough) {
         check(
                 keepThrough >= base.index() && keepThrough <= lastIndex,
-                "a log keeps entries that are there");
+                "a truncation keeps only existing entries");
         while (!starts.isEmpty() && starts.getLast().index() > keepThrough) {
             starts.removeLast();
         }
@@ -41,7 +41,7 @@ final class TermStarts {
 
     /// Removes the entries up to `index`, inclusive. That entry must be in the log.
     void purgeThrough(long index) {
-        check(index >= base.index() && index <= lastIndex, "what is purged is in the log");
+        check(index >= base.index() && index <= lastIndex, "only entries in the log are purged");
         base = new EntryId(termAt(index), index);
         if (index == lastIndex) {
             starts.clear();
@@ -54,7 +54,7 @@ final class TermStarts {
 
     /// Sets the entry after which the log begins, if only its index was known.
     void setBase(EntryId entry) {
-        check(entry.index() == base.index(), "a base keeps its place");
+        check(entry.index() == base.index(), "the base keeps its index");
         base = entry;
     }
 

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// A few bytes on disk in two copies, each in a block of its own. The second is written when the
-/// first is durable. So no single incomplete write and no single damaged block can lose them.
+/// A few bytes on disk in two copies, each in its own block. The second is written once the first
+/// is durable. So no single torn write or corrupt block can lose them.
 ///
 /// Each copy, big-endian: magic number (4 bytes), CRC32C of what follows (4), sequence number (8),
-/// content. Of two valid copies, the one with the higher sequence number counts.
+/// content. Of two valid copies, the one with the higher sequence number wins.
 final class TwoCopyFile implements AutoCloseable {
     private static final String UNFINISHED_SUFFIX = ".new";
     private static final int BLOCK_BYTES = 4096;
@@ -51,7 +51,7 @@ final class TwoCopyFile implements AutoCloseable {
 
     /// Reads the content. Changes nothing.
     ///
-    /// @throws CorruptLogException when both copies are damaged
+    /// @throws CorruptLogException when both copies are corrupt
     static TwoCopyFile open(Disk disk, Descriptor descriptor) throws IOException {
         var file = disk.open(descriptor.name);
         try {
@@ -60,7 +60,9 @@ final class TwoCopyFile implements AutoCloseable {
             var current = latest(first, second);
             if (current == null) {
                 throw LogFormat.corruption(
-                        descriptor.name, 0, "neither copy of the " + descriptor.what + " is sound");
+                        descriptor.name,
+                        0,
+                        "neither copy of the " + descriptor.what + " is intact");
             }
             var isWhole = current.isSameAs(first) && current.isSameAs(second);
             return new TwoCopyFile(descriptor, file, current, isWhole);
@@ -77,7 +79,7 @@ final class TwoCopyFile implements AutoCloseable {
         return one.sequence >= other.sequence ? one : other;
     }
 
-    /// Repairs a copy that is damaged, or older than the other after a crash.
+    /// Repairs a copy that is corrupt, or older than the other after a crash.
     ///
     /// @return whether there was one
     boolean repair() throws IOException {
@@ -85,7 +87,7 @@ final class TwoCopyFile implements AutoCloseable {
             return false;
         }
         if (file.size() != 2 * BLOCK_BYTES) {
-            throw LogFormat.corruption(descriptor.name, file.size(), "the file is cut off");
+            throw LogFormat.corruption(descriptor.name, file.size(), "the file is truncated");
         }
         put(file, descriptor, current);
         isWhole = true;

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// The file `unusable.txt`, which prevents a log from being opened again. It contains the reason,
-/// for people who look into the folder.
+/// for operators.
 public final class UnusableMarkerFile {
     static final String NAME = "unusable.txt";
 
@@ -34,7 +34,8 @@ public final class UnusableMarkerFile {
             var reason = ByteBuffer.allocate((int) file.size());
             file.read(0, reason);
             throw new CorruptLogException(
-                    "this member's data must not be used any more, says %s beside its log: %s"
+                    ("this member's data must not be used again, according to %s in"
+                                    + " its log directory: %s")
                             .formatted(NAME, UTF_8.decode(reason.flip()).toString().strip()));
         }
     }

@@ -23,7 +23,7 @@ final class ZeroSectorMask {
     /// Each sector rules out at most one mask, and there are more masks than sectors in a payload.
     static int choose(ByteBuffer payload, int offset) {
         if (payload.remaining() <= SECTOR_BYTES - SLOT_BYTES) {
-            return 0; // Nowhere alone in a sector.
+            return 0; // Cannot fill a sector alone.
         }
         var bytes = payload.duplicate();
         var mask = 0;

@@ -12,11 +12,11 @@ import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
-/// Checks that a [SnapshotStore] and its user keep the contract. A violation is a
+/// Checks that a [SnapshotStore] and its user honor the contract. A violation is a
 /// [ContractViolation] that names the rule.
 ///
-/// It computes one more checksum of what is written, so it is cheap enough for production. It
-/// cannot check what is durable; `SnapshotStoreContract` in `raft-testkit` does.
+/// It only computes one more checksum of what is written, so it is cheap enough for production. It
+/// cannot check durability; `SnapshotStoreContract` in `raft-testkit` does.
 public final class CheckedSnapshotStore implements SnapshotStore {
     private static final String CONTRACT = "SnapshotStore";
 
@@ -37,21 +37,21 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     }
 
     private void checkOpen() {
-        check(!isClosed, "nobody uses a store that was closed", () -> "it was closed before");
+        check(!isClosed, "a closed store is not used", () -> "it is already closed");
     }
 
     private static void checkMetadata(SnapshotMetadata metadata) {
         check(
                 metadata.last().index() > 0
                         && metadata.membership().index() <= metadata.last().index(),
-                "a snapshot covers an entry, and the membership it tells",
+                "a snapshot covers at least one entry, including that of its" + " membership",
                 () ->
                         "%s with the membership of %s"
                                 .formatted(metadata.last(), metadata.membership().id()));
     }
 
-    /// The newest snapshot never goes back. Two threads may see changes in different order, so the
-    /// answer is compared with what was known before the call.
+    /// The newest snapshot never regresses. Two threads may observe changes in different orders, so
+    /// the result is compared with what was known before the call.
     @Override
     public @Nullable SnapshotMetadata newest() {
         var before = newest;
@@ -67,7 +67,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             @Nullable SnapshotMetadata before, @Nullable SnapshotMetadata now) {
         check(
                 before == null || (now != null && SnapshotRules.isNotOlder(now, before)),
-                "the newest never goes back",
+                "the newest snapshot never regresses",
                 () -> "%s after %s".formatted(now, before));
     }
 
@@ -86,7 +86,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         var file = store.openAfter(index);
         check(
                 file == null || (file.id().isDelta() && file.id().after() <= index),
-                "what a member lacks follows what it has",
+                "the deltas opened after an index follow that index",
                 () -> "%s after %d".formatted(file, index));
         return file == null ? null : new CheckedFile(file);
     }
@@ -123,7 +123,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         var found = newest();
         check(
                 found != null && SnapshotRules.isNotOlder(found, metadata),
-                "what was finished is the newest, or older than it",
+                "a finished snapshot is the newest, or older than the newest",
                 () -> "%s was finished, and the newest is %s".formatted(metadata, found));
     }
 
@@ -144,7 +144,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             this.file = file;
             check(
                     file.id().last().equals(file.metadata().last()),
-                    "a file's content is of what it stands for",
+                    "a file's id matches its metadata",
                     () -> "%s and %s".formatted(file.id(), file.metadata()));
         }
 
@@ -162,10 +162,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         public void read(long position, ByteBuffer target) throws IOException {
             reader.enter();
             try {
-                check(
-                        !isClosed,
-                        "nobody reads from a file that was closed",
-                        () -> "at " + position);
+                check(!isClosed, "a closed file is not read", () -> "at " + position);
                 var wanted = Math.clamp(file.id().bytes() - position, 0, target.remaining());
                 var start = target.position();
                 file.read(position, target);
@@ -173,7 +170,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                         target.position() - start == wanted,
                         "a read fills its target, or ends with the content",
                         () ->
-                                "%,d bytes at %,d of %s, and %,d were asked for"
+                                "got %,d bytes at %,d of %s, requested %,d"
                                         .formatted(
                                                 target.position() - start,
                                                 position,
@@ -219,7 +216,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         private void checkUsable() {
             check(
                     !isEnded,
-                    "nobody uses a draft that failed, was finished or was closed",
+                    "a failed, finished or closed draft is not used",
                     () -> "the draft of " + metadata.last());
         }
 
@@ -234,8 +231,8 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                         new SnapshotId(after, metadata.last(), bytes, (int) checksum.getValue());
                 check(
                         id.equals(expected),
-                        "what is finished is what was written",
-                        () -> "%s, and %s was written".formatted(id, expected));
+                        "the finished snapshot matches what was written",
+                        () -> "got %s, wrote %s".formatted(id, expected));
                 checkFinished(metadata);
                 return id;
             } finally {
@@ -301,7 +298,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             this.incoming = incoming;
             check(
                     incoming.id().equals(id),
-                    "what is received is what was asked for",
+                    "the incoming snapshot is the requested one",
                     () -> "%s instead of %s".formatted(incoming.id(), id));
             checkReceived();
         }
@@ -310,15 +307,15 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             var received = incoming.received();
             check(
                     received >= 0 && received <= incoming.id().bytes(),
-                    "no more is received than there is",
+                    "the received bytes do not exceed the snapshot's size",
                     () -> "%,d bytes of %s".formatted(received, incoming.id()));
         }
 
         private void checkUsable() {
             check(
                     !isEnded,
-                    "nobody uses a reception that failed, was finished or was closed",
-                    () -> "the reception of " + incoming.id());
+                    "a failed, finished or closed incoming snapshot is not used",
+                    () -> "the incoming snapshot " + incoming.id());
         }
 
         @Override
@@ -345,9 +342,9 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                 }
                 check(
                         incoming.received() == expected && !bytes.hasRemaining(),
-                        "all that is given is received",
+                        "a write consumes all its bytes",
                         () ->
-                                "%,d bytes are here, not %,d"
+                                "received %,d bytes, expected %,d"
                                         .formatted(incoming.received(), expected));
                 checkReceived();
             } finally {

@@ -2,8 +2,8 @@ package io.balsa.raft.log.snapshot;
 
 import java.io.IOException;
 
-/// A snapshot is damaged, or a received one is not the one that its sender named. The message says
-/// which, and what to do.
+/// A snapshot is corrupt, or a received one does not match the id that its sender gave. The message
+/// says which, and what to do.
 public final class CorruptSnapshotException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -13,14 +13,14 @@ public final class CorruptSnapshotException extends IOException {
         this(message, "");
     }
 
-    /// @param corruption what is damaged, and where
-    /// @param remedy what to do, if nobody repairs it
+    /// @param corruption what is corrupt, and where
+    /// @param remedy what to do if it is not repaired automatically
     public CorruptSnapshotException(String corruption, String remedy) {
         super(corruption + remedy);
         this.corruption = corruption;
     }
 
-    /// What is damaged, and where.
+    /// What is corrupt, and where.
     public String corruption() {
         return corruption;
     }

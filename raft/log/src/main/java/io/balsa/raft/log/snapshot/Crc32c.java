@@ -1,10 +1,11 @@
 package io.balsa.raft.log.snapshot;
 
-/// Joins checksums, without the bytes that they are of.
+/// Combines CRC32C checksums without the underlying bytes.
 ///
-/// A checksum is the rest of a polynomial over bits after a division by a fixed one. Bytes behind
-/// the first ones multiply these by a power of x, so the checksum of all follows from those of both
-/// parts and the size of the second. As usual with CRC32C, the highest bit is the one of x^0.
+/// A checksum is the remainder of a polynomial over GF(2) divided by a fixed one. Appending bytes
+/// multiplies the earlier ones by a power of x, so the checksum of a concatenation follows from
+/// those of both parts and the size of the second. As usual with CRC32C, the highest bit is the
+/// coefficient of x^0.
 final class Crc32c {
     private static final int POLYNOMIAL = 0x82F63B78;
     private static final int ONE = 1 << 31;
@@ -12,7 +13,7 @@ final class Crc32c {
 
     private Crc32c() {}
 
-    /// The checksum of two parts, one behind the other.
+    /// The checksum of the concatenation of two parts.
     ///
     /// @param secondBytes the size of the second part
     static int joined(int first, int second, long secondBytes) {

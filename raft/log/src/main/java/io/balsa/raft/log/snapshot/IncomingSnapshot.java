@@ -3,10 +3,10 @@ package io.balsa.raft.log.snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A snapshot that is being received from another member, from front to back. Not thread-safe.
+/// A snapshot that is being received from another member, sequentially. Not thread-safe.
 ///
-/// Received data becomes durable at intervals. So after a restart, the transfer continues close to
-/// where it stopped: see [SnapshotStore#receive].
+/// Received data is fsynced at intervals. So after a restart, the transfer resumes close to where
+/// it stopped: see [SnapshotStore#receive].
 public interface IncomingSnapshot extends AutoCloseable {
     /// The id of the snapshot.
     SnapshotId id();
@@ -30,7 +30,8 @@ public interface IncomingSnapshot extends AutoCloseable {
     /// @throws IllegalStateException when it is incomplete
     void finish() throws IOException;
 
-    /// Stops receiving, unless the snapshot is finished. The data stays for a later continuation.
+    /// Stops receiving, unless the snapshot is finished. The data is kept so that the transfer can
+    /// resume.
     @Override
     void close() throws IOException;
 }

@@ -21,7 +21,7 @@ public final class MemorySnapshots implements SnapshotStore {
     private @Nullable Draft draft;
     private @Nullable Partial incoming;
 
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares contents.
+    @SuppressWarnings("ArrayRecordComponent") // Contents are never compared.
     private record Content(
             SnapshotMetadata metadata, SnapshotId id, byte[] bytes, SnapshotChain chain) {}
 
@@ -74,7 +74,7 @@ public final class MemorySnapshots implements SnapshotStore {
         }
     }
 
-    /// Makes a state the newest one, or the newest one longer.
+    /// Makes a full snapshot the newest one, or appends a delta to the newest one.
     private void publish(SnapshotMetadata metadata, SnapshotId id, byte[] bytes)
             throws IOException {
         var before = newest;
@@ -96,7 +96,7 @@ public final class MemorySnapshots implements SnapshotStore {
     private void publish(Draft finished, SnapshotId id, byte[] bytes) throws IOException {
         synchronized (lock) {
             if (draft != finished) {
-                throw new IOException("another draft was begun since");
+                throw new IOException("the draft was superseded by another one");
             }
             draft = null;
             publish(finished.metadata, id, bytes);

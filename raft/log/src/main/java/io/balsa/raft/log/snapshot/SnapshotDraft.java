@@ -3,8 +3,8 @@ package io.balsa.raft.log.snapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// A snapshot that is being written. Not thread-safe. Before [#finish()] nobody else sees it, and a
-/// crash removes it.
+/// A snapshot that is being written. Not thread-safe. It is invisible until [#finish()], and a
+/// crash discards it.
 ///
 /// After an exception, close it and begin another one.
 public interface SnapshotDraft extends AutoCloseable {

@@ -20,9 +20,9 @@ public interface SnapshotFile extends AutoCloseable {
     /// Fills `target` from `position` of the content on, until it is full or the content ends. The
     /// checksum is verified each time.
     ///
-    /// @throws CorruptSnapshotException when the content is damaged; the bytes in `target` must not
+    /// @throws CorruptSnapshotException when the content is corrupt; the bytes in `target` must not
     ///   be used then
-    /// @throws IOException when the disk does not answer; the read may be repeated
+    /// @throws IOException when the read failed; it can be retried
     void read(long position, ByteBuffer target) throws IOException;
 
     /// The content from front to back. If the whole content does not match its checksum, the stream

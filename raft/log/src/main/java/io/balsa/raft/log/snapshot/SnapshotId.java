@@ -17,7 +17,7 @@ public record SnapshotId(long after, EntryId last, long bytes, int checksum) {
     public SnapshotId {
         if (after < 0 || last.index() <= after || bytes < 0) {
             throw new IllegalArgumentException(
-                    "no snapshot has %,d bytes and covers the entries from %d to %s"
+                    ("invalid snapshot id: %,d bytes covering the entries from %d to" + " %s")
                             .formatted(bytes, after + 1, last));
         }
     }
@@ -27,7 +27,7 @@ public record SnapshotId(long after, EntryId last, long bytes, int checksum) {
         this(0, last, bytes, checksum);
     }
 
-    /// Is the content no state, but what changed after one?
+    /// Whether the content is a delta rather than a full state.
     public boolean isDelta() {
         return after > 0;
     }

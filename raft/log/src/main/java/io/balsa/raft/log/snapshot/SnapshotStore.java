@@ -8,19 +8,19 @@ import java.io.IOException;
 
 /// A member's snapshots: the newest complete one, and unfinished ones.
 ///
-/// A snapshot consists of a base and the deltas after it, which never change. Its content is
-/// theirs, one after the other, and whoever reads it or sends it need not know where one ends.
+/// A snapshot consists of a base and the deltas after it, all immutable. Its content is their
+/// concatenation; a reader or sender need not know the boundaries.
 ///
 /// The newest snapshot is only ever replaced by one of a later entry, or by other bytes for the
 /// same entry. The replacement is atomic and durable. One thread at a time may write a snapshot,
-/// and one may receive a snapshot. Any number of threads may read the newest one meanwhile.
+/// and one may receive a snapshot. Any number of threads may read the newest one concurrently.
 ///
 /// The store does not know the log. Purge or reset the log only after the snapshot that replaces
 /// the entries is finished.
 ///
-/// Damaged data is never returned. It causes a [CorruptSnapshotException] when the store is opened
+/// Corrupt data is never returned. It causes a [CorruptSnapshotException] when the store is opened
 /// or the data is read. Any other [IOException] affects only the snapshot that it came from; the
-/// store can still be used.
+/// store is still usable.
 public interface SnapshotStore extends AutoCloseable {
     /// The entry and membership of the newest snapshot; null if there is none.
     @Nullable SnapshotMetadata newest();
@@ -30,13 +30,13 @@ public interface SnapshotStore extends AutoCloseable {
 
     /// Opens the newest snapshot; null if there is none.
     ///
-    /// @throws CorruptSnapshotException when it is damaged
+    /// @throws CorruptSnapshotException when it is corrupt
     @Nullable SnapshotFile open() throws IOException;
 
-    /// Opens what a member lacks whose newest snapshot covers the entries up to `index`: only
-    /// deltas. Null if they are not there, or not smaller than the newest snapshot.
+    /// Opens the deltas needed by a member whose newest snapshot covers the entries up to `index`.
+    /// Null if they are unavailable, or not smaller than the newest snapshot.
     ///
-    /// @throws CorruptSnapshotException when they are damaged
+    /// @throws CorruptSnapshotException when they are corrupt
     default @Nullable SnapshotFile openAfter(long index) throws IOException {
         return null;
     }
@@ -54,13 +54,13 @@ public interface SnapshotStore extends AutoCloseable {
     /// @throws io.balsa.raft.log.DiskFullException when there is no space
     SnapshotDraft extend(SnapshotMetadata metadata) throws IOException;
 
-    /// Begins to receive the snapshot `id` from another member, or continues to. It continues where
-    /// the transfer stopped, or after a restart where the data was durable. Damaged data is not
-    /// counted and must be sent again. Only one transfer is in progress at a time, so the data of
-    /// any other snapshot is deleted.
+    /// Starts or resumes receiving the snapshot `id` from another member. It resumes where the
+    /// transfer stopped, or after a restart at the end of the durable data. Corrupt data is not
+    /// counted and must be resent. Only one transfer is in progress at a time, so the data of any
+    /// other snapshot is deleted.
     ///
-    /// Received deltas follow the newest snapshot. [IncomingSnapshot#finish()] fails if that does
-    /// not reach them.
+    /// Received deltas follow the newest snapshot. [IncomingSnapshot#finish()] fails if there is a
+    /// gap between them.
     ///
     /// @param metadata the last entry and the membership of the snapshot; `metadata.last()` equals
     ///   `id.last()`

@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 
 /// The content of a snapshot from front to back. The checksum of the whole is verified at the end.
 final class SnapshotStream extends InputStream {
-    /// Small, so that the bytes stay in the processor's cache from the file to their reader.
+    /// Small, so that the bytes stay in the CPU cache between the file and their reader.
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final SnapshotFile file;
@@ -44,7 +44,7 @@ final class SnapshotStream extends InputStream {
         return buffer.remaining();
     }
 
-    /// Is there more? The last part is returned only if the whole content is valid.
+    /// Whether there is more. The last chunk is returned only if the whole content is valid.
     private boolean fill() throws IOException {
         if (buffer.hasRemaining()) {
             return true;
@@ -57,7 +57,7 @@ final class SnapshotStream extends InputStream {
         }
         file.read(position, buffer);
         if (buffer.hasRemaining()) {
-            throw new CorruptSnapshotException("the snapshot %s is cut off".formatted(id));
+            throw new CorruptSnapshotException("the snapshot %s is truncated".formatted(id));
         }
         checksum.update(buffer.flip());
         buffer.rewind();
@@ -65,8 +65,7 @@ final class SnapshotStream extends InputStream {
         if (position == id.bytes() && (int) checksum.getValue() != id.checksum()) {
             buffer.limit(0);
             throw new CorruptSnapshotException(
-                    "the snapshot %s does not have the checksum it was finished with"
-                            .formatted(id));
+                    "the snapshot %s does not match its checksum".formatted(id));
         }
         return true;
     }

@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A [SnapshotStore] as files on a [Disk]: a base, and one file for each delta. The log may use the
-/// same folder. It needs space for the newest snapshot, one that is being written and one that is
-/// being received, and for older ones while they are open. docs/internals/snapshot-format.md
-/// describes the format, and what a crash leaves.
+/// same directory. It needs space for the newest snapshot, one that is being written and one that
+/// is being received, and for older ones while they are open. docs/internals/snapshot-format.md
+/// describes the format and the crash behavior.
 ///
-/// Content is written a megabyte at a time and synced every 16 MiB. So a restart loses at most 16
+/// Content is written a megabyte at a time and fsynced every 16 MiB. So a restart loses at most 16
 /// MiB of a transfer. If a transfer fills the disk, all of it is deleted, because the log needs the
 /// space.
 public final class DiskSnapshots implements SnapshotStore {
@@ -35,8 +35,8 @@ public final class DiskSnapshots implements SnapshotStore {
     private static final String DRAFT = "snapshot.draft";
     private static final String PARTIAL = "snapshot.partial";
 
-    /// Deltas that were merged stay for members that lag behind, while they are smaller than this
-    /// part of the base.
+    /// Merged deltas are kept for lagging members while they are smaller than the base divided by
+    /// this.
     private static final long MERGED_PART = 4;
 
     private final Object lock = new Object();
@@ -90,8 +90,8 @@ public final class DiskSnapshots implements SnapshotStore {
 
     /// Opens the snapshots on `disk`, and deletes unfinished files that a crash left.
     ///
-    /// @throws CorruptSnapshotException when a header or footer of the newest one is damaged, or
-    ///   one of its files is missing; nothing is changed then. Damaged content is reported when it
+    /// @throws CorruptSnapshotException when a header or footer of the newest one is corrupt, or
+    ///   one of its files is missing; nothing is changed then. Corrupt content is reported when it
     ///   is read
     public static DiskSnapshots open(Disk disk) throws IOException {
         var newest = new ArrayList<Finished>();
@@ -119,7 +119,7 @@ public final class DiskSnapshots implements SnapshotStore {
         return store;
     }
 
-    /// Nothing depends on it, so damage does not matter.
+    /// Nothing depends on it, so corruption is ignored.
     private static void addMerged(Disk disk, String name, List<Finished> merged)
             throws IOException {
         try {
@@ -129,8 +129,8 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    /// Renames all finished snapshots, because the newest one is damaged. The member starts without
-    /// one then.
+    /// Quarantines all finished snapshots, because the newest one is corrupt. The member then
+    /// starts without one.
     public static void quarantine(Disk disk) throws IOException {
         QuarantinedFiles.quarantine(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
     }
@@ -295,7 +295,7 @@ public final class DiskSnapshots implements SnapshotStore {
     void publish(StoredDraft finished, SnapshotId id) throws IOException {
         synchronized (lock) {
             if (draft != finished) {
-                throw new IOException("another draft was begun since");
+                throw new IOException("the draft was superseded by another one");
             }
             publish(DRAFT, Finished.of(finished.metadata(), id));
             draft = null;
@@ -306,7 +306,7 @@ public final class DiskSnapshots implements SnapshotStore {
     void publish(StoredIncomingSnapshot finished) throws IOException {
         synchronized (lock) {
             if (incoming != finished) {
-                throw new IOException("another reception was begun since");
+                throw new IOException("the incoming snapshot was superseded by another one");
             }
             publish(PARTIAL, Finished.of(finished.metadata(), finished.id()));
             incoming = null;

@@ -33,7 +33,7 @@ final class SnapshotBlockReader {
 
     /// Fills `target` from `position` of the content on, until it is full or the content ends.
     ///
-    /// @throws CorruptSnapshotException when a block is damaged
+    /// @throws CorruptSnapshotException when a block is corrupt
     void read(long position, ByteBuffer target) throws IOException {
         var place = position;
         while (target.hasRemaining() && place < bytes) {
@@ -44,7 +44,7 @@ final class SnapshotBlockReader {
                 if (validBlocks == 0) {
                     throw SnapshotFormat.corruption(
                             file.name(),
-                            "block %,d does not read back as it was written (offset %,d)"
+                            "block %,d is corrupt (offset %,d)"
                                     .formatted(block, headerBytes + block * BLOCK_BYTES));
                 }
             }

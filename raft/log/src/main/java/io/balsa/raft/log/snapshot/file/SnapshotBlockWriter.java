@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Writes content to a file in blocks, a megabyte at a time, and syncs the file at intervals.
+/// Writes content to a file in blocks, a megabyte at a time, and fsyncs the file at intervals.
 final class SnapshotBlockWriter {
-    /// A crash can lose this much. With fewer syncs, each would take so long that the log on the
-    /// same disk would have to wait.
+    /// A crash can lose this much. With fewer fsyncs, each would take long enough to stall the log
+    /// on the same disk.
     static final int SYNC_BYTES = 16 << 20;
 
     private final GrowingFile file;

@@ -31,12 +31,12 @@ record SnapshotFooter(long bytes, int checksum) {
         if (end.hasRemaining()
                 || end.getLong(0) != MAGIC
                 || end.getInt(8) != sum(end.clear(), SnapshotHeader.sumOf(header))) {
-            throw corruption(file.name(), "the end of the snapshot is damaged, or it is cut off");
+            throw corruption(
+                    file.name(), "the snapshot footer is corrupt, or the file is truncated");
         }
         var found = new SnapshotFooter(end.getLong(16), end.getInt(12));
         if (header.capacity() + SnapshotFormat.blocksBytes(found.bytes) != offset) {
-            throw corruption(
-                    file.name(), "the snapshot has another size than when it was finished");
+            throw corruption(file.name(), "the snapshot size does not match its footer");
         }
         return found;
     }

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 final class SnapshotFormat {
     static final int VERSION = 1;
 
-    /// A block on disk: its sum, then its share of the content. The last one is shorter.
+    /// A block on disk: its checksum, then its share of the content. The last one is shorter.
     static final int BLOCK_BYTES = 1 << 16;
 
     static final int SUM_BYTES = Integer.BYTES;
@@ -21,10 +21,11 @@ final class SnapshotFormat {
     /// The number of blocks that are read and written at once.
     static final int BATCH_BLOCKS = 16;
 
-    /// What an operator should do about damage.
+    /// What an operator should do about corruption.
     private static final String REMEDY =
-            " Keep a copy of this folder, check the disk, then remove this member from the group"
-                    + " and add it again under a new id with an empty folder.";
+            " Keep a copy of this directory, check the disk, then remove this"
+                    + " member from the cluster and add it again under a new id with an"
+                    + " empty directory.";
 
     private SnapshotFormat() {}
 

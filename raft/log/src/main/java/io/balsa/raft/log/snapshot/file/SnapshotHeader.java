@@ -30,12 +30,12 @@ record SnapshotHeader(
     /// Larger than any membership.
     private static final int BYTES_MAX = 64 << 20;
 
-    /// The header of what is written here.
+    /// The header of a locally written snapshot.
     static SnapshotHeader ofDraft(SnapshotMetadata metadata, long after) {
         return new SnapshotHeader(metadata, after, UNKNOWN, 0);
     }
 
-    /// The header of what another member sends.
+    /// The header of a snapshot from another member.
     static SnapshotHeader ofReceived(SnapshotId id, SnapshotMetadata metadata) {
         return new SnapshotHeader(metadata, id.after(), id.bytes(), id.checksum());
     }
@@ -44,7 +44,7 @@ record SnapshotHeader(
         return id(expectedBytes, expectedChecksum).equals(id);
     }
 
-    /// The id of the content behind this header.
+    /// The id of the content after this header.
     SnapshotId id(long bytes, int checksum) {
         return new SnapshotId(after, metadata.last(), bytes, checksum);
     }
@@ -71,29 +71,29 @@ record SnapshotHeader(
 
     /// The verified header of `file`.
     ///
-    /// @throws CorruptSnapshotException when the header is damaged
-    /// @throws IOException when another version of Balsa wrote it
+    /// @throws CorruptSnapshotException when the header is corrupt
+    /// @throws IOException when it has an unknown format version
     static ByteBuffer read(DiskFile file) throws IOException {
         var start = ByteBuffer.allocate(FIXED_BYTES);
         file.read(0, start);
         if (start.hasRemaining() || start.getLong(0) != MAGIC) {
-            throw corruption(file.name(), "this is no snapshot");
+            throw corruption(file.name(), "not a snapshot file");
         }
         var size = start.getInt(16);
         if (size < FIXED_BYTES || size > BYTES_MAX || size > file.size()) {
-            throw corruption(file.name(), "the header of the snapshot is damaged");
+            throw corruption(file.name(), "the snapshot header is corrupt");
         }
         var bytes = ByteBuffer.allocate(size);
         file.read(0, bytes);
         var sum = bytes.getInt(SUM_OFFSET);
         if (bytes.hasRemaining()
                 || sum != SnapshotFormat.sum(bytes.clear().putInt(SUM_OFFSET, 0))) {
-            throw corruption(file.name(), "the header of the snapshot is damaged");
+            throw corruption(file.name(), "the snapshot header is corrupt");
         }
         if (bytes.getInt(8) != SnapshotFormat.VERSION) {
             throw new IOException(
-                    ("%s has format version %d and this program reads version %d: use the version"
-                                    + " of Balsa that wrote it")
+                    ("%s has format version %d, but this version of Balsa reads"
+                                    + " version %d: use the version that wrote it")
                             .formatted(file.name(), bytes.getInt(8), SnapshotFormat.VERSION));
         }
         return bytes.putInt(SUM_OFFSET, sum);
@@ -103,13 +103,13 @@ record SnapshotHeader(
     static SnapshotHeader decoded(ByteBuffer encoded, String file) throws CorruptSnapshotException {
         var length = encoded.getInt(20);
         if (length < 0 || length > encoded.capacity() - FIXED_BYTES) {
-            throw corruption(file, "the header of the snapshot is damaged");
+            throw corruption(file, "the snapshot header is corrupt");
         }
         var last = new EntryId(encoded.getLong(24), encoded.getLong(32));
         var place = new EntryId(encoded.getLong(40), encoded.getLong(48));
         var after = encoded.getLong(68);
         if (after < 0 || after >= last.index()) {
-            throw corruption(file, "the snapshot says that it follows entry %d".formatted(after));
+            throw corruption(file, "the snapshot claims to follow entry %d".formatted(after));
         }
         try {
             var membership = MembershipFormat.decode(encoded.slice(FIXED_BYTES, length));
@@ -119,7 +119,7 @@ record SnapshotHeader(
                     encoded.getLong(56),
                     encoded.getInt(64));
         } catch (IllegalArgumentException unknown) {
-            throw corruption(file, "the header of the snapshot: " + unknown.getMessage());
+            throw corruption(file, "the snapshot header: " + unknown.getMessage());
         }
     }
 }

@@ -26,8 +26,8 @@ final class SnapshotPart implements AutoCloseable {
         this.blocks = new SnapshotBlockReader(file, encoded, end.bytes());
     }
 
-    /// @throws FileNotFoundException when somebody has deleted it
-    /// @throws CorruptSnapshotException when its header or footer is damaged
+    /// @throws FileNotFoundException when it was deleted
+    /// @throws CorruptSnapshotException when its header or footer is corrupt
     static SnapshotPart open(Disk disk, String name) throws IOException {
         if (!disk.exists(name)) {
             throw new FileNotFoundException(name + " is missing");

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// What is damaged in one file of a snapshot. A start ends at the first damage; this goes on, so
-/// that an operator sees how ill a disk is.
+/// The result of verifying one snapshot file. Startup stops at the first corruption; this
+/// continues, so that an operator sees its extent.
 ///
-/// @param isNeeded false if a newer base holds all that is in it
-/// @param corruption one sentence for each place; empty if the file is sound
+/// @param isNeeded false if a newer base supersedes it
+/// @param corruption one sentence for each corrupt region; empty if the file is intact
 public record SnapshotReport(String file, boolean isNeeded, List<String> corruption) {
-    /// Further damaged blocks of a file are only counted.
+    /// Further corrupt blocks of a file are only counted.
     private static final int PLACES_MAX = 100;
 
     /// Reads all finished files, the oldest first, and changes nothing.
@@ -33,7 +33,7 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> corrupt
             try {
                 file = Finished.read(disk, name);
                 corruption.addAll(corruptBlocks(disk, name));
-                // After a file that cannot be opened, nobody knows whether another one is missing.
+                // After a file that cannot be opened, a missing one cannot be detected.
                 if (isNeeded && file.id().isDelta() && (before != null || reports.isEmpty())) {
                     file.checkFollows(before);
                 }
@@ -64,7 +64,7 @@ public record SnapshotReport(String file, boolean isNeeded, List<String> corrupt
             }
         }
         if (more > 0) {
-            corruption.add("%s: %,d later blocks do not read back either.".formatted(name, more));
+            corruption.add("%s: %,d more blocks are corrupt.".formatted(name, more));
         }
         return corruption;
     }

@@ -74,7 +74,8 @@ final class StoredDraft implements SnapshotDraft {
     private void checkUsable() throws IOException {
         if (isBroken || isFinished) {
             throw new IOException(
-                    "the draft of the snapshot of %s has ended".formatted(metadata.last()));
+                    "the draft of the snapshot of %s has already finished or failed"
+                            .formatted(metadata.last()));
         }
     }
 

@@ -59,7 +59,8 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
         try (var found = disk.open(name)) {
             header = SnapshotHeader.read(found);
             if (!SnapshotHeader.decoded(header, name).names(id)) {
-                throw new CorruptSnapshotException(name + " is of another snapshot than " + id);
+                throw new CorruptSnapshotException(
+                        name + " belongs to a snapshot other than " + id);
             }
             blocks =
                     countValidBlocks(
@@ -88,7 +89,7 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
             try {
                 reader.read(block * SnapshotFormat.CONTENT_BYTES, content.clear());
             } catch (CorruptSnapshotException _) {
-                return block; // It comes again.
+                return block; // It will be resent.
             }
             checksum.update(content.flip());
         }
@@ -124,7 +125,8 @@ final class StoredIncomingSnapshot implements IncomingSnapshot {
 
     private void checkUsable() throws IOException {
         if (isBroken || isEnded) {
-            throw new IOException("the reception of the snapshot %s has ended".formatted(id));
+            throw new IOException(
+                    "the transfer of snapshot %s has already finished or failed".formatted(id));
         }
     }
 

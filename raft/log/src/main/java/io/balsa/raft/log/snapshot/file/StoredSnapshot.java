@@ -22,7 +22,7 @@ final class StoredSnapshot implements SnapshotFile {
         this.id = parts.stream().map(SnapshotPart::id).reduce(SnapshotId::followedBy).orElseThrow();
     }
 
-    /// @throws CorruptSnapshotException when a header or footer is damaged
+    /// @throws CorruptSnapshotException when a header or footer is corrupt
     static StoredSnapshot open(Disk disk, List<String> names) throws IOException {
         var parts = new ArrayList<SnapshotPart>();
         try {
