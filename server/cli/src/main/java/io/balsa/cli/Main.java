@@ -47,7 +47,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 
-/// The command `balsa`.
+/// The `balsa` command.
 @Command(
         name = "balsa",
         description = {
@@ -60,11 +60,11 @@ import java.util.Map;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:not done: not found, refused, or a member that failed",
-            "2:the command line or the configuration is wrong",
+            "1:failed: not found, rejected, or a member failed",
+            "2:invalid command line or configuration",
             "3:no member could be reached",
-            "4:not possible now, nothing was changed: no leader, overloaded, no answer in time",
-            "5:unknown whether it was done: look before you repeat it"
+            "4:temporarily unavailable (no leader, overloaded, timeout);" + " nothing was changed",
+            "5:outcome unknown: the write may have been applied; check before" + " retrying"
         })
 public final class Main {
     @Option(
@@ -72,7 +72,7 @@ public final class Main {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "Show this help and exit.")
-    @SuppressWarnings("UnusedVariable") // The command line reads it.
+    @SuppressWarnings("UnusedVariable") // Read by picocli.
     private boolean isHelpWanted;
 
     @Option(
@@ -80,14 +80,14 @@ public final class Main {
             versionHelp = true,
             scope = ScopeType.INHERIT,
             description = "Show the version and exit.")
-    @SuppressWarnings("UnusedVariable") // The command line reads it.
+    @SuppressWarnings("UnusedVariable") // Read by picocli.
     private boolean isVersionWanted;
 
-    /// Java replaces arguments that are not valid in the process' character set by this character,
-    /// also in file names.
+    /// The JVM substitutes this character for bytes of an argument or file name that are invalid in
+    /// the process's charset.
     private static final char LOST = '\uFFFD';
 
-    /// By name, in the order of the help.
+    /// The subcommands by name, in help order.
     private static final List<Map.Entry<String, Class<?>>> COMMANDS =
             List.of(
                     Map.entry("serve", ServeCommand.class),
@@ -126,11 +126,11 @@ public final class Main {
         System.exit(exitCode(arguments));
     }
 
-    /// Prepares the libraries while the command line is built. Nobody else may use them meanwhile,
-    /// because two threads that initialize classes can wait for each other.
+    /// Preloads the libraries while the command line is built. No other thread may use them
+    /// meanwhile: concurrent class initialization can deadlock.
     private static void prepareLibraries(List<String> arguments) {
         Logging.applyToCommand();
-        // A member sets up another log before Netty may ask for one.
+        // A member configures logging differently, and must do so before Netty creates a logger.
         if (!arguments.isEmpty() && !SERVING.contains(arguments.getFirst())) {
             CommandLineClient.preload();
         }
@@ -144,7 +144,7 @@ public final class Main {
                 if (argument.indexOf(LOST) >= 0) {
                     var failure =
                             CommandLineFailure.usage(
-                                    "%s is no text in the character set of this terminal"
+                                    "%s is not valid in this terminal's character set"
                                             .formatted(argument));
                     return tell(failure.remedy("Set LC_ALL=C.UTF-8."), commandLine(), given);
                 }
@@ -164,8 +164,8 @@ public final class Main {
         return line.execute(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
     }
 
-    /// The command line for these arguments. If they name a command, it has no other, because to
-    /// build all of them takes longer than most commands.
+    /// Builds the command line for these arguments. If they name a command, only that one is built,
+    /// because building all of them takes longer than running most.
     static CommandLine commandLine(List<String> arguments) {
         var name = GlobalOptions.commandName(arguments);
         var named = COMMANDS.stream().filter(command -> command.getKey().equals(name)).toList();
@@ -189,7 +189,7 @@ public final class Main {
                         (failure, command, line) -> explain(failure, command, line.originalArgs()));
     }
 
-    /// What is wrong, and how to get help. The full help would hide the message.
+    /// Prints the usage error and how to get help. The full help would bury the message.
     private static int explainUsage(ParameterException failure, List<String> arguments) {
         var command = failure.getCommandLine();
         var suggestions = new StringWriter();
@@ -202,7 +202,7 @@ public final class Main {
                 arguments);
     }
 
-    /// A key may begin like an option.
+    /// A hint for keys that look like options.
     private static String dashes(CommandLine command, List<String> arguments) {
         var spec = command.getCommandSpec();
         var isOneStrange =
@@ -222,7 +222,10 @@ public final class Main {
         if (!OutputFormat.isJsonAskedFor(arguments)) {
             failure.printStackTrace(command.getErr());
         }
-        return tell(CommandLineFailure.failed("a bug: " + failure, failure), command, arguments);
+        return tell(
+                CommandLineFailure.failed("internal error: " + failure, failure),
+                command,
+                arguments);
     }
 
     private static int tell(

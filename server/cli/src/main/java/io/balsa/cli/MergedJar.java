@@ -25,18 +25,18 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 
-/// Writes the jars of an installation as one, from which Java starts sooner: it has one file to
-/// open, and not a hundred.
+/// Merges the jars of an installation into one, so that the JVM opens one file at start-up instead
+/// of a hundred.
 ///
-/// Classes in the format of Java 5, such as picocli's, get a newer one. Java keeps no class of such
-/// an old format in a cache, and takes long to check it at each start.
+/// Java 5 class files, such as picocli's, are upgraded: the JVM does not cache classes that old,
+/// and verifies them slowly at every start.
 ///
-/// `deploy/launcher/train` calls this.
+/// Called by `deploy/launcher/train`.
 public final class MergedJar {
-    /// From this format on, classes say what their methods have on the stack.
+    /// The first class file version with stack map frames.
     private static final int MODERN = ClassFile.JAVA_6_VERSION;
 
-    /// Folders, and what describes or signs a single jar.
+    /// Directories, and the metadata and signatures of individual jars.
     private static final Pattern LEFT_OUT =
             Pattern.compile(".*/|module-info.class|META-INF/([^/]*[.](MF|SF|DSA|RSA|EC|LIST))");
 
@@ -49,8 +49,8 @@ public final class MergedJar {
         write(Path.of(arguments[0]), Stream.of(arguments).skip(1).map(Path::of).toList());
     }
 
-    /// Of files with the same name the first counts, as on a class path. Lists of services are
-    /// joined.
+    /// Of duplicate entries the first wins, as on a class path. Service provider files are
+    /// concatenated.
     static void write(Path merged, List<Path> jars) throws IOException {
         var files = new TreeMap<String, byte[]>();
         for (var jar : jars) {

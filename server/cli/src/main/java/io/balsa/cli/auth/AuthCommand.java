@@ -13,33 +13,33 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "auth",
         description = {
-            "Lets members ask for permissions, or stop that.",
-            "First add a user 'root' and give it the role 'root'."
+            "Enables or disables authentication.",
+            "Before enabling it, add a user 'root' and grant it the role" + " 'root'."
         })
 public final class AuthCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Command(name = "enable", description = "From now on, every request needs a permission.")
+    @Command(
+            name = "enable",
+            description = "Enables authentication: every request needs a permission.")
     int enable(@Mixin ClientCommandOptions options) {
-        return change(options, AsyncUsers::enable, "permissions are asked for now");
+        return change(options, AsyncUsers::enable, "authentication enabled");
     }
 
-    @Command(
-            name = "disable",
-            description = "Everybody may do everything again. Users and roles stay.")
+    @Command(name = "disable", description = "Disables authentication. Users and roles are kept.")
     int disable(@Mixin ClientCommandOptions options) {
-        return change(options, AsyncUsers::disable, "nobody needs a permission now");
+        return change(options, AsyncUsers::disable, "authentication disabled");
     }
 
     @Command(
             name = "rotate-key",
-            description = "Replaces the key that signs tokens. All users must log in again.")
+            description = "Rotates the token signing key. All users must log in again.")
     int rotateKey(@Mixin ClientCommandOptions options) {
         return change(
-                options, AsyncUsers::rotateTokenKey, "rotated the key: all tokens are invalid");
+                options, AsyncUsers::rotateTokenKey, "signing key rotated: all tokens are invalid");
     }
 
-    @Command(name = "status", description = "Shows whether requests need permissions.")
+    @Command(name = "status", description = "Shows whether authentication is enabled.")
     int status(@Mixin ClientCommandOptions options) {
         var command = spec.commandLine();
         try (var group = options.openClient(command.getErr())) {

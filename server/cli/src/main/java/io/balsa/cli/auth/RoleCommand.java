@@ -23,7 +23,7 @@ import java.util.Locale;
 public final class RoleCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    /// The keys that a role may or may not use.
+    /// A role and the key range of a permission.
     static final class RoleAndKeys {
         @Parameters(index = "0", paramLabel = "ROLE")
         private String role = "";
@@ -32,10 +32,10 @@ public final class RoleCommand {
                 index = "1..*",
                 arity = "0..2",
                 paramLabel = "KEY",
-                description = "A key, or the first one and the first after the last.")
+                description = "A key, or the start and the exclusive end of a range.")
         private String[] keys = {};
 
-        @Option(names = "--prefix", description = "All keys that begin with KEY.")
+        @Option(names = "--prefix", description = "All keys with the prefix KEY.")
         private boolean isPrefix;
 
         @Option(names = "--from-key", description = "KEY and all keys after it.")
@@ -44,7 +44,8 @@ public final class RoleCommand {
         KeyRange range() {
             if (isFromKey) {
                 if (isPrefix || keys.length != 1) {
-                    throw CommandLineFailure.usage("--from-key takes one KEY, and no --prefix");
+                    throw CommandLineFailure.usage(
+                            "--from-key takes one KEY and cannot be combined with --prefix");
                 }
                 return KeyRange.from(ByteString.copyFromUtf8(keys[0]));
             }
@@ -52,7 +53,8 @@ public final class RoleCommand {
                 return KeyRange.ALL;
             }
             if (keys.length == 0 || (isPrefix && keys.length > 1)) {
-                throw CommandLineFailure.usage("give one KEY, or one with --prefix, or two");
+                throw CommandLineFailure.usage(
+                        "expected one KEY, one KEY with --prefix, or the two KEYs of a" + " range");
             }
             var first = ByteString.copyFromUtf8(keys[0]);
             if (isPrefix) {
@@ -64,13 +66,13 @@ public final class RoleCommand {
         }
     }
 
-    @Command(name = "add", description = "Adds a role that permits nothing yet.")
+    @Command(name = "add", description = "Adds a role without permissions.")
     int add(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.addRole(role);
         return change.carryOut(spec, options, "role %s added".formatted(role));
     }
 
-    @Command(name = "delete", description = "Deletes a role, and takes it from all users.")
+    @Command(name = "delete", description = "Deletes a role and revokes it from all users.")
     int delete(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.deleteRole(role);
         return change.carryOut(spec, options, "role %s deleted".formatted(role));
@@ -78,7 +80,7 @@ public final class RoleCommand {
 
     @Command(
             name = "grant-permission",
-            description = "Permits to read, write, or both (readwrite), for some keys.")
+            description = "Grants a role read, write or readwrite access to a key range.")
     int grant(
             @Mixin RoleAndKeys what,
             @Option(
@@ -99,22 +101,22 @@ public final class RoleCommand {
             case "read" -> Permission.Type.READ;
             case "write" -> Permission.Type.WRITE;
             case "readwrite" -> Permission.Type.READWRITE;
-            default -> throw CommandLineFailure.usage("--access is read, write or readwrite");
+            default -> throw CommandLineFailure.usage("--access must be read, write or readwrite");
         };
     }
 
     @Command(
             name = "revoke-permission",
-            description = "Takes the permission for exactly these keys from a role.")
+            description = "Revokes a role's permission for exactly this key range.")
     int revoke(@Mixin RoleAndKeys what, @Mixin ClientCommandOptions options) {
         var role = what.role;
         var range = what.range();
         UserChange change = users -> users.revoke(role, range);
         return change.carryOut(
-                spec, options, "%s lost its permission for %s".formatted(role, text(range)));
+                spec, options, "revoked the permission of %s for %s".formatted(role, text(range)));
     }
 
-    @Command(name = "get", description = "Shows what a role permits.")
+    @Command(name = "get", description = "Shows the permissions of a role.")
     int get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         return UserCommand.show(
                 spec,
@@ -124,7 +126,7 @@ public final class RoleCommand {
                                 .thenApply(all -> all.stream().map(RoleCommand::text).toList()));
     }
 
-    @Command(name = "list", description = "Shows all roles, one on each line.")
+    @Command(name = "list", description = "Lists all roles, one per line.")
     int list(@Mixin ClientCommandOptions options) {
         return UserCommand.show(spec, options, AsyncUsers::roles);
     }
@@ -146,8 +148,8 @@ public final class RoleCommand {
         return keys.equals(KeyRange.startingWith(keys.first()))
                 ? first + "*"
                 : keys.equals(KeyRange.from(keys.first()))
-                        ? "from %s on".formatted(first)
-                        : "from %s on, before %s".formatted(first, text(keys.end()));
+                        ? "[%s, ...)".formatted(first)
+                        : "[%s, %s)".formatted(first, text(keys.end()));
     }
 
     private static String text(ByteString key) {

@@ -8,12 +8,12 @@ import picocli.CommandLine.Model.CommandSpec;
 
 import java.util.concurrent.CompletableFuture;
 
-/// A change of users or roles.
+/// A change to users or roles.
 @FunctionalInterface
 interface UserChange {
     CompletableFuture<Void> begin(AsyncUsers users);
 
-    /// Carries it out, and says so.
+    /// Executes the change and prints a confirmation.
     default int carryOut(CommandSpec spec, ClientCommandOptions options, String done) {
         var command = spec.commandLine();
         try (var group = options.openClient(command.getErr())) {

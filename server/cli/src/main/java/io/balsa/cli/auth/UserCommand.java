@@ -21,19 +21,22 @@ import java.util.function.Function;
 /// `balsa user`.
 @Command(
         name = "user",
-        description = "Manages users. What they may do depends on their roles: see balsa role.")
+        description = "Manages users. Their permissions come from roles: see 'balsa" + " role'.")
 public final class UserCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Command(
             name = "add",
             description =
-                    "Adds a user without roles. The password is typed, or read from the input.")
+                    "Adds a user without roles. Prompts for the password, or reads it"
+                            + " from stdin.")
     int add(
             @Parameters(paramLabel = "NAME[:PASSWORD]") String name,
             @Option(
                             names = "--no-password",
-                            description = "The user shows a certificate with this common name.")
+                            description =
+                                    "The user authenticates with a certificate that has this common"
+                                            + " name.")
                     boolean isWithoutPassword,
             @Mixin ClientCommandOptions options) {
         UserChange change =
@@ -51,14 +54,14 @@ public final class UserCommand {
         return users -> change.begin(users, user);
     }
 
-    /// @param typed a name, or a name and a password with a colon between
+    /// @param typed `NAME` or `NAME:PASSWORD`
     private static Login login(String typed) {
         var colon = typed.indexOf(':');
         if (colon == 0 || typed.isEmpty()) {
             throw CommandLineFailure.usage("the user needs a name, such as ann:PASSWORD");
         }
         return colon < 0
-                ? new Login(typed, PasswordPrompt.read("New password of " + typed))
+                ? new Login(typed, PasswordPrompt.read("New password for " + typed))
                 : new Login(typed.substring(0, colon), typed.substring(colon + 1));
     }
 
@@ -77,35 +80,38 @@ public final class UserCommand {
                 .carryOut(spec, options, "password of %s changed".formatted(user.user()));
     }
 
-    @Command(name = "grant-role", description = "Gives a user a role. 'root' permits everything.")
+    @Command(
+            name = "grant-role",
+            description = "Grants a role to a user. The role 'root' has all permissions.")
     int grantRole(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "ROLE") String role,
             @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.grantRole(name, role);
-        return change.carryOut(spec, options, "%s has the role %s".formatted(name, role));
+        return change.carryOut(spec, options, "user %s was granted role %s".formatted(name, role));
     }
 
-    @Command(name = "revoke-role", description = "Takes a role from a user.")
+    @Command(name = "revoke-role", description = "Revokes a role from a user.")
     int revokeRole(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "ROLE") String role,
             @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.revokeRole(name, role);
-        return change.carryOut(spec, options, "%s lost the role %s".formatted(name, role));
+        return change.carryOut(
+                spec, options, "user %s no longer has role %s".formatted(name, role));
     }
 
-    @Command(name = "get", description = "Shows the roles of a user, one on each line.")
+    @Command(name = "get", description = "Lists the roles of a user, one per line.")
     int get(@Parameters(paramLabel = "NAME") String name, @Mixin ClientCommandOptions options) {
         return show(spec, options, users -> users.rolesOf(name));
     }
 
-    @Command(name = "list", description = "Shows all users, one on each line.")
+    @Command(name = "list", description = "Lists all users, one per line.")
     int list(@Mixin ClientCommandOptions options) {
         return show(spec, options, AsyncUsers::list);
     }
 
-    /// Prints a list, a line for each entry.
+    /// Prints a list, one entry per line.
     static int show(
             CommandSpec spec,
             ClientCommandOptions options,

@@ -25,8 +25,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "bench",
         description = {
-            "Measures put or get against Balsa, or any server that speaks etcd's v3 KV service.",
-            "Each client waits for its answer before it sends the next request."
+            "Benchmarks put or get against Balsa, or any server with etcd's" + " v3 KV service.",
+            "Closed loop: each client waits for its response before sending" + " the next request."
         })
 public final class BenchCommand implements Callable<Integer> {
     enum Operation {
@@ -36,7 +36,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "put|get", description = "What to measure.")
+    @Parameters(paramLabel = "put|get", description = "The operation to measure.")
     private Operation operation = Operation.PUT;
 
     @Mixin private ConnectionOptions endpoints = new ConnectionOptions();
@@ -45,12 +45,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Mixin private WorkloadOptions workload = new WorkloadOptions();
 
-    @Option(names = "--json", description = "Print JSON for programs.")
+    @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
     @Option(
             names = "--progress",
-            description = "Show the progress even if the output is not a terminal.")
+            description = "Show progress even if the output is not a terminal.")
     private boolean progress;
 
     @Option(
@@ -67,13 +67,15 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--warmup-rounds",
-            description = "Rounds before those, which do not count: this program is slow at first.")
+            description =
+                    "Unmeasured rounds to run first, to warm up the load generator's" + " JIT.")
     private int warmUpRounds;
 
     @Option(
             names = "--warmup-clients",
             description =
-                    "Clients in those rounds, if more than --clients: many warm it up sooner.")
+                    "Clients in the warm-up rounds, if more than --clients; more warm"
+                            + " it up faster.")
     private int warmUpClients;
 
     @Override
@@ -122,8 +124,7 @@ public final class BenchCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /// Every other round measures the targets in reverse order, so that no target always follows
-    /// the same other.
+    /// Odd rounds run the targets in reverse order, to cancel out ordering effects.
     private List<BenchResult> round(List<Target> targets, BenchPlan plan, int round)
             throws InterruptedException {
         var order = round % 2 == 0 ? targets : targets.reversed();
@@ -156,7 +157,7 @@ public final class BenchCommand implements Callable<Integer> {
         };
     }
 
-    /// Random, so that nothing can compress it; always the same, so that runs can be compared.
+    /// Random, so that it is incompressible; seeded, so that runs are comparable.
     private ByteString value() {
         var value = new byte[workload.valueBytes()];
         new Random(1).nextBytes(value);

@@ -12,8 +12,8 @@ import java.time.Duration;
 
 /// What to measure.
 ///
-/// @param fill what to write first; null if nothing is needed
-/// @param security how connections are protected
+/// @param fill the keys to write first; null if none are needed
+/// @param security plaintext or TLS
 record BenchPlan(
         Workload<?, ?> workload,
         @Nullable Fill fill,
@@ -26,7 +26,7 @@ record BenchPlan(
         return new BenchPlan(workload, null, load, length, security);
     }
 
-    /// The same plan with so many clients, unless it has more.
+    /// This plan with at least `clients` clients.
     BenchPlan withAtLeast(int clients) {
         var more =
                 new Load(
@@ -63,10 +63,10 @@ record BenchPlan(
 
     /// How much load to generate.
     ///
-    /// @param clients requests in flight, all together
-    /// @param connections how many connections they use
-    /// @param threads event loops of the generator
-    /// @param patience after this time, a request counts as failed
+    /// @param clients total number of requests in flight
+    /// @param connections number of connections that they share
+    /// @param threads number of event loops in the load generator
+    /// @param timeout time after which a request counts as failed
     record Load(int clients, int connections, int threads, Duration patience) {}
 
     /// How long to measure.

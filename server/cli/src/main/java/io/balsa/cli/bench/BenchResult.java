@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/// The result of a run, and how it is shown.
+/// The result of a run, and its text and JSON forms.
 ///
 /// @param target name of the target
-/// @param latencyNanos of all answered requests
+/// @param latencyNanos latency of all successful requests
 /// @param failures failed requests, by status
 record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String, Failed> failures) {
     private static final double[] PERCENTILES = {50, 90, 99, 99.9};
@@ -25,15 +25,15 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
     private static final double BUSY_SHARE = 0.9;
 
     private static final String BUSY_HINT =
-            "  <- busy all the time: it may be the limit, try more --threads";
+            "  <- saturated: the generator may be the bottleneck, try more" + " --threads";
 
-    /// What happened while the generator sent requests.
+    /// Totals for the period in which the generator sent requests.
     ///
-    /// @param answers received in that time
-    /// @param cpuNanos used by the generator's whole process
+    /// @param responses responses received in that period
+    /// @param cpuNanos CPU time of the whole generator process
     record Pace(long answers, long elapsedNanos, long cpuNanos) {}
 
-    /// The number of answered requests.
+    /// The number of successful requests.
     long answers() {
         return latencyNanos.getTotalCount();
     }
@@ -79,14 +79,14 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
         return json;
     }
 
-    /// The result as text: several lines, each with an end of line.
+    /// The result as newline-terminated lines of text.
     String text(BenchPlan plan) {
         var lines = new StringJoiner("\n", "", "\n");
         lines.add(
                 String.format(Locale.ROOT, "throughput  %,.0f per second", perSecond())
                         + String.format(
                                 Locale.ROOT,
-                                "  (%,d answered in %.1f s)",
+                                "  (%,d requests in %.1f s)",
                                 pace.answers(),
                                 pace.elapsedNanos() / 1e9));
         lines.add(

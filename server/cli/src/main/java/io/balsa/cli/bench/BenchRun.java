@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /// One plan for one target: fill, warm up, measure.
 final class BenchRun {
-    /// How often the progress is shown and late requests are cancelled.
+    /// The interval at which progress is shown and timed-out requests are cancelled.
     private static final long LAP_NANOS = SECONDS.toNanos(1);
 
     private static final OperatingSystemMXBean SYSTEM =
@@ -28,8 +28,7 @@ final class BenchRun {
         this.progress = progress;
     }
 
-    /// @throws CommandLineFailure if the target does not answer, or the keys cannot be written
-    ///   first
+    /// @throws CommandLineFailure if the target does not respond, or the initial fill fails
     BenchResult result() throws InterruptedException {
         try (var connections = Connections.open(target, plan.load(), plan.security())) {
             if (plan.fill() != null) {
@@ -57,7 +56,8 @@ final class BenchRun {
     private void requireSuccess(BenchResult result, String doing) {
         if (result.answers() == 0 && !result.failures().isEmpty()) {
             throw CommandLineFailure.unreachable(
-                    "%s failed: %s at %s answered nothing (%s). Are the members running?"
+                    ("%s failed: no request to %s at %s succeeded (%s). Are the"
+                                    + " members running?")
                             .formatted(doing, target.name(), endpoints(), reasons(result)));
         }
     }
@@ -89,9 +89,9 @@ final class BenchRun {
             return forAtMost(Long.MAX_VALUE / 2, requests);
         }
 
-        /// Throughput counts only answers that came while the generator sent requests. Requests
-        /// that were still in flight then count for latency and failures, so one stuck request does
-        /// not extend the time.
+        /// Throughput counts only responses received while the generator was sending. Requests
+        /// still in flight after that count for latency and failures, so one stuck request does not
+        /// stretch the elapsed time.
         BenchResult forAtMost(long nanosMax, long requestsMax) throws InterruptedException {
             var size = new ClosedLoop.Size(load.clients(), requestsMax);
             var loop = new ClosedLoop<>(workload, connections, meter, size);

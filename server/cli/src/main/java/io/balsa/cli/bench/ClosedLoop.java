@@ -15,12 +15,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/// Keeps a fixed number of requests in flight: each client sends its next request when the last is
-/// answered. After a failure, the client pauses, so that a broken target does not get a million
-/// requests a second.
+/// Keeps a fixed number of requests in flight: each client sends its next request when the previous
+/// one completes. After a failure the client pauses, so that a broken target is not flooded.
 ///
-/// So a target that stalls gets fewer requests, and its stall counts only once per client. To
-/// measure the latency at a fixed request rate, use another tool.
+/// This is subject to coordinated omission: a target that stalls gets fewer requests, and the stall
+/// counts only once per client. To measure latency at a fixed request rate, use another tool.
 final class ClosedLoop<Q, A> {
     static final long REST_MILLIS = 10;
 
@@ -44,14 +43,14 @@ final class ClosedLoop<Q, A> {
     }
 
     /// @param clients requests in flight
-    /// @param requestsMax stop after so many requests
+    /// @param requestsMax stop after this many requests
     record Size(int clients, long requestsMax) {}
 
     void start() {
         clients.forEach(Client::next);
     }
 
-    /// Sends no more requests. Those in flight may still be answered.
+    /// Stops sending. Requests in flight may still complete.
     void stop() {
         stopping = true;
     }
@@ -90,7 +89,7 @@ final class ClosedLoop<Q, A> {
             cutOff = false;
             call = next;
             next.start(this, new Metadata());
-            next.request(2); // One answer, and room to notice a second.
+            next.request(2); // One response, plus one to detect an unexpected second.
             next.sendMessage(request);
             next.halfClose();
         }
@@ -102,18 +101,18 @@ final class ClosedLoop<Q, A> {
                 next();
             } else {
                 meter.failed(
-                        cutOff ? Status.DEADLINE_EXCEEDED.withDescription("no answer") : status);
+                        cutOff ? Status.DEADLINE_EXCEEDED.withDescription("timed out") : status);
                 var _ = connections.loops().schedule(this::next, REST_MILLIS, MILLISECONDS);
             }
         }
 
-        /// Reads the call before its sending time. So at worst it cancels a call that has ended,
-        /// which does nothing.
+        /// Reads the call before its send time, so at worst it cancels a finished call, which is a
+        /// no-op.
         void cutOff(long patienceNanos) {
             var late = call;
             if (late != null && System.nanoTime() - sentNanos > patienceNanos) {
                 cutOff = true;
-                late.cancel("no answer in time", null);
+                late.cancel("timed out", null);
             }
         }
     }

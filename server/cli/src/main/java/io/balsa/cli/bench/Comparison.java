@@ -23,11 +23,11 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
         var table =
                 new Table(
                         "target",
-                        "per second",
+                        "requests/s",
                         "p50 ms",
                         "p99 ms",
                         "failed",
-                        "per second, ratio",
+                        "requests/s, ratio",
                         "p50, ratio",
                         "p99, ratio");
         for (var i = 0; i < targets.size(); i++) {

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A fixed number of gRPC connections, distributed over the endpoints of a target. All share a few
-/// event loops, which also handle the answers, so listeners must not block.
+/// A fixed number of gRPC connections, distributed over the endpoints of a target. They share a few
+/// event loops, which also run the response listeners, so listeners must not block.
 final class Connections implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
     private static final long CLOSE_NANOS_MAX = SECONDS.toNanos(1);

@@ -6,7 +6,7 @@ import java.util.Locale;
 enum Consistency {
     /// Sees every write that was acknowledged before it began.
     LINEARIZABLE,
-    /// Sees what the asked member has applied, which may be out of date.
+    /// Sees what the contacted member has applied, which may be stale.
     SERIALIZABLE;
 
     @Override

@@ -7,9 +7,9 @@ import com.google.protobuf.UnsafeByteOperations;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 
-/// Numbered keys of one length: `bench-`, then the number with leading zeros.
+/// Fixed-length keys: `bench-` followed by a zero-padded number.
 ///
-/// @param keys how many there are
+/// @param keys the number of keys
 record KeySpace(int keyBytes, long keys) {
     private static final byte[] PREFIX = "bench-".getBytes(US_ASCII);
 
@@ -40,7 +40,7 @@ record KeySpace(int keyBytes, long keys) {
         return UnsafeByteOperations.unsafeWrap(key);
     }
 
-    /// The number of a key: always the same for a ticket, and evenly distributed over many tickets.
+    /// Maps a ticket to a key number, deterministically and uniformly.
     long spread(long ticket) {
         return Math.unsignedMultiplyHigh(mixed(ticket), keys);
     }

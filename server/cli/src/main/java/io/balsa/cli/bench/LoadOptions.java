@@ -15,18 +15,20 @@ final class LoadOptions {
     @Option(
             names = {"-c", "--clients"},
             defaultValue = "64",
-            description = "Requests in flight, all together (default: ${DEFAULT-VALUE}).")
+            description = "Total number of concurrent requests (default: ${DEFAULT-VALUE}).")
     private int clients;
 
     @Option(
             names = "--connections",
-            description = "Connections, spread over the endpoints (default: one for each).")
+            description =
+                    "Connections, spread over the endpoints (default: one per" + " endpoint).")
     private int connections;
 
     @Option(
             names = "--threads",
             defaultValue = "1",
-            description = "Event loops of the generator (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Event loop threads of the load generator (default:" + " ${DEFAULT-VALUE}).")
     private int threads;
 
     @Option(
@@ -38,21 +40,21 @@ final class LoadOptions {
 
     @Option(
             names = {"-n", "--requests"},
-            description = "Stop after so many requests.")
+            description = "Stop after this many requests.")
     private long requests;
 
     @Option(
             names = "--warmup",
             defaultValue = "2s",
             converter = DurationConverter.class,
-            description = "Warm up for this time first (default: 2s; 0s for none).")
+            description = "Warm-up time before the measurement (default: 2s; 0s for none).")
     private Duration warmup = Duration.ZERO;
 
     @Option(
             names = "--timeout",
             defaultValue = "5s",
             converter = DurationConverter.class,
-            description = "A request without an answer after this time has failed (default: 5s).")
+            description = "Timeout of each request (default: 5s).")
     private Duration timeout = Duration.ZERO;
 
     /// @throws CommandLineFailure if an option is out of range; the message says which

@@ -9,7 +9,7 @@ import org.HdrHistogram.Histogram;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/// Prints the progress once a second: on one line of a terminal, otherwise on a new line each time.
+/// Prints progress once per second: in place on a terminal, otherwise on a new line each time.
 final class ProgressPrinter {
     private static final String START_OF_LINE = "\r\033[K";
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Counts answers and failures, on any thread.
+/// Records latencies and failures. Thread-safe, except for [#lap] and [#total].
 final class RequestStatistics {
     private static final long LATENCY_NANOS_MIN = MICROSECONDS.toNanos(1);
     private static final long LATENCY_NANOS_MAX = SECONDS.toNanos(600);
@@ -41,14 +41,14 @@ final class RequestStatistics {
         failures.merge(status.getCode().name(), new Failed(1, words(status)), Failed::once);
     }
 
-    /// The answers since the last lap. Call it from one thread, which also calls [#total].
+    /// The latencies since the last lap. Call it and [#total] from a single thread.
     Histogram lap() {
         var lap = latencyNanos.getIntervalHistogram();
         total.add(lap);
         return lap;
     }
 
-    /// The answers of all laps so far.
+    /// The latencies of all laps so far.
     Histogram total() {
         return total;
     }

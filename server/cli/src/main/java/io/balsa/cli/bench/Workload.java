@@ -11,8 +11,8 @@ import io.grpc.MethodDescriptor;
 
 /// Requests of one kind.
 ///
-/// @param <Q> the request
-/// @param <A> its answer
+/// @param <Q> the request type
+/// @param <A> the response type
 sealed interface Workload<Q, A> {
     MethodDescriptor<Q, A> method();
 
@@ -47,7 +47,7 @@ sealed interface Workload<Q, A> {
 
     /// Reads keys spread over the whole space.
     ///
-    /// @param serializable whether an answer may be out of date
+    /// @param serializable whether stale reads are allowed
     record Gets(KeySpace space, boolean serializable)
             implements Workload<RangeRequest, RangeResponse> {
         @Override

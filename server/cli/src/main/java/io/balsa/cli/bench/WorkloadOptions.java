@@ -11,25 +11,25 @@ final class WorkloadOptions {
     @Option(
             names = "--keys",
             defaultValue = "10000",
-            description = "How many different keys (default: ${DEFAULT-VALUE}).")
+            description = "Number of distinct keys (default: ${DEFAULT-VALUE}).")
     private long keys;
 
     @Option(
             names = "--key-bytes",
             defaultValue = "16",
-            description = "Length of a key (default: ${DEFAULT-VALUE}).")
+            description = "Key size in bytes (default: ${DEFAULT-VALUE}).")
     private int keyBytes;
 
     @Option(
             names = "--value-bytes",
             defaultValue = "256",
-            description = "Length of a value (default: ${DEFAULT-VALUE}).")
+            description = "Value size in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes;
 
     @Option(
             names = "--consistency",
             defaultValue = "linearizable",
-            description = "Of get: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "For get: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
     @Option(

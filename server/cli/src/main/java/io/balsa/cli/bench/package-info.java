@@ -1,8 +1,8 @@
-/// `balsa bench`: a load generator for every server with etcd's v3 KV service.
+/// `balsa bench`: a load generator for any server with etcd's v3 KV service.
 ///
-/// Start with [BenchCommand]. A [BenchRun] carries out one [BenchPlan] for one [Target]: it opens
-/// [Connections], keeps a [ClosedLoop] of requests of one [Workload] running, and gets the result
-/// from a [RequestStatistics]. [Comparison] measures several targets in turns.
+/// Start with [BenchCommand]. A [BenchRun] executes one [BenchPlan] against one [Target]: it opens
+/// [Connections], runs one [Workload] in a [ClosedLoop], and collects the results in
+/// [RequestStatistics]. [Comparison] summarizes alternating runs against several targets.
 @NullMarked
 package io.balsa.cli.bench;
 

@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "add-learner",
         description = {
-            "Adds a member that receives the data and does not vote, and waits until it is",
-            "up to date. If it is a learner already, changes its address."
+            "Adds a learner (a non-voting member) and waits until it has" + " caught up.",
+            "If the member is already a learner, updates its address."
         })
 public final class AddLearnerCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,13 +30,13 @@ public final class AddLearnerCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ID=HOST:PORT",
             converter = MemberAddressConverter.class,
-            description = "The member, with its address for other members.")
+            description = "The member's id and peer address.")
     private MemberAddress member = MemberAddress.getDefaultInstance();
 
-    @Option(names = "--promote", description = "Make it a voter as soon as it is up to date.")
+    @Option(names = "--promote", description = "Promote it to voter as soon as it has caught up.")
     private boolean isPromoted;
 
-    @Option(names = "--no-wait", description = "Do not wait until it is up to date.")
+    @Option(names = "--no-wait", description = "Do not wait for it to catch up.")
     private boolean isLeftAlone;
 
     @Option(
@@ -44,7 +44,7 @@ public final class AddLearnerCommand implements Callable<Integer> {
             defaultValue = "60s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",
-            description = "How long to wait for that (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for it to catch up (default: ${DEFAULT-VALUE}).")
     private Duration within = Duration.ZERO;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();

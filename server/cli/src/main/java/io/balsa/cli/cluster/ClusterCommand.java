@@ -5,7 +5,8 @@ import picocli.CommandLine.Command;
 /// `balsa cluster`.
 @Command(
         name = "cluster",
-        description = "Shows a group, and changes its members and its leader.",
+        description =
+                "Shows the cluster's status, changes its membership and transfers" + " leadership.",
         subcommands = {
             StatusCommand.class,
             InitCommand.class,

@@ -27,7 +27,7 @@ record ClusterStatus(List<Report> reports) {
         record Silent(Endpoint endpoint, String reason) implements Report {}
     }
 
-    /// Never fails: a member without an answer in time is reported as silent.
+    /// Never fails: a member that times out is reported as unreachable.
     static CompletableFuture<ClusterStatus> of(CommandLineClient group, Duration time) {
         var admin = group.admin().withTimeout(time);
         var asked =
@@ -46,22 +46,22 @@ record ClusterStatus(List<Report> reports) {
                         new Report.Silent(endpoint, CommandLineClient.reason(endpoint, thrown)));
     }
 
-    /// What each member says about the leader, as text.
+    /// Describes each member's view of the leader.
     String words() {
         return reports.stream().map(ClusterStatus::words).collect(Collectors.joining("; "));
     }
 
-    /// What one member says about the leader, as text.
+    /// Describes one member's view of the leader.
     static String words(Report report) {
         return switch (report) {
             case Report.Silent(var endpoint, var reason) -> "%s: %s".formatted(endpoint, reason);
             case Report.Known(var endpoint, var status) ->
                     status.hasLeader()
-                            ? "%s says that member %d leads"
+                            ? "%s reports member %d as the leader"
                                     .formatted(endpoint, status.getLeader().getId())
                             : CommandLineClient.isOutside(status)
-                                    ? "%s belongs to no group".formatted(endpoint)
-                                    : "%s knows of no leader".formatted(endpoint);
+                                    ? "%s does not belong to a cluster".formatted(endpoint)
+                                    : "%s has no leader".formatted(endpoint);
         };
     }
 
@@ -72,14 +72,14 @@ record ClusterStatus(List<Report> reports) {
                 .toList();
     }
 
-    /// The leader's status. If two claim to lead, that of the later term.
+    /// The leader's status. If two members claim leadership, the higher term wins.
     Optional<MemberStatus> leader() {
         return statuses().stream()
                 .filter(status -> status.getRole() == Role.ROLE_LEADER)
                 .max(comparingLong(MemberStatus::getTerm));
     }
 
-    /// What the leader knows about a member; empty if it is not a member, or no leader answered.
+    /// The leader's view of a member; empty if it is not a member, or no leader responded.
     Optional<Member> member(long id) {
         return leader().flatMap(leader ->
                 leader.getMembership().getMembersList().stream()

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Watches all members at the same time. It reconnects to members that it lost.
+/// Watches the status of all members concurrently, and reconnects after connection failures.
 final class ClusterStatusWatcher {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final long PROGRESS_NANOS = MILLISECONDS.toNanos(250);
@@ -44,7 +44,7 @@ final class ClusterStatusWatcher {
         this.out = out;
     }
 
-    /// Prints this many lines, or fewer if nobody reads them any more.
+    /// Prints this many lines, or fewer if the output is closed.
     void show(long lines) throws InterruptedException {
         group.endpoints().forEach(this::follow);
         for (var left = lines; left > 0 && !out.checkError(); left--) {

@@ -20,8 +20,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "init",
         description = {
-            "Founds a group on the one member that --endpoints names: with itself alone, or",
-            "with these members, all of them voters. It must belong to no group yet."
+            "Bootstraps a cluster on the member given by --endpoints, which"
+                    + " must not belong to one.",
+            "The initial voters are the listed members, or that member alone."
         })
 public final class InitCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,7 +31,8 @@ public final class InitCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "ID=HOST:PORT",
             converter = MemberAddressConverter.class,
-            description = "Members, and where the others reach them; that one among them.")
+            description =
+                    "The initial voters with their peer addresses, including that" + " member.")
     private List<MemberAddress> members = List.of();
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -40,14 +42,15 @@ public final class InitCommand implements Callable<Integer> {
         var endpoints = options.connection().endpoints();
         if (endpoints.size() != 1) {
             throw CommandLineFailure.usage(
-                    "init is for one member, which founds the group: name it with --endpoints");
+                    "init bootstraps the cluster on exactly one member: name it with"
+                            + " --endpoints");
         }
         var command = spec.commandLine();
         try (var group = options.openClient(command.getErr())) {
             group.awaitAnyone();
             var membership =
                     group.ask(
-                            () -> ProgressBar.Step.of("founding the group"),
+                            () -> ProgressBar.Step.of("bootstrapping the cluster"),
                             group.admin().init(endpoints.getFirst(), members));
             command.getOut()
                     .print(

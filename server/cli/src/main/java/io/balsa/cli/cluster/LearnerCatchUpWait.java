@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Waits until a new or moved member answers the leader and has all entries that the leader had at
-/// the beginning; and, if it is to vote, until it does.
+/// Waits until a new or moved member responds to the leader and has replicated all entries that the
+/// leader had when the wait began; and, if it is to be promoted, until it is a voter.
 final class LearnerCatchUpWait {
     private static final long PERIOD_MILLIS = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -29,7 +29,7 @@ final class LearnerCatchUpWait {
     private final CompletableFuture<Membership> end = new CompletableFuture<>();
     private long goal;
     private volatile ProgressBar.Step step = ProgressBar.Step.of("waiting for the member");
-    private volatile String situation = "no leader was heard of";
+    private volatile String situation = "no leader was found";
 
     LearnerCatchUpWait(CommandLineClient group, long id, boolean isToVote) {
         this.group = group;
@@ -86,7 +86,7 @@ final class LearnerCatchUpWait {
                 });
     }
 
-    /// Has the follower answered anything that was sent after the wait began?
+    /// Whether the follower has responded to a message sent after the wait began.
     private boolean isHeard(Follower follower) {
         var waited = NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         return follower.hasLastContactMsAgo() && follower.getLastContactMsAgo() < waited;
@@ -97,19 +97,19 @@ final class LearnerCatchUpWait {
         var matched = follower.getMatchedIndex();
         var text =
                 follower.getPhase() == Follower.Phase.PHASE_SNAPSHOT
-                        ? "member %d gets a snapshot".formatted(id)
-                        : "member %d catches up".formatted(id);
+                        ? "member %d is receiving a snapshot".formatted(id)
+                        : "member %d is catching up".formatted(id);
         step = ProgressBar.Step.of(text, matched, goal);
         situation =
                 isHeard(follower)
                         ? "it has %d of %d entries".formatted(matched, goal)
-                        : "it does not answer: does it run, and listen at %s?"
+                        : "it is not responding: is it running and listening on %s?"
                                 .formatted(member.getAddress().getPeerAddress());
     }
 
     private CommandLineFailure late(Duration within) {
         return CommandLineFailure.notNow(
-                        "member %d is in the group, but has not caught up within %d s: %s"
+                        ("member %d is in the cluster, but has not caught up within %d s:" + " %s")
                                 .formatted(id, within.toSeconds(), situation))
                 .remedy(
                         """

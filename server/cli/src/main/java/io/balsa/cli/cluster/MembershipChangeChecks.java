@@ -11,26 +11,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// Checks whether a change of the group is safe before it is requested.
+/// Checks that a membership change is safe before requesting it.
 final class MembershipChangeChecks {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
 
-    /// A member that was silent for this long counts as down. It is many heartbeats.
+    /// A member that has not responded for this long, many heartbeat intervals, counts as down.
     private static final long SILENCE_MILLIS_MAX = 5_000;
 
     private MembershipChangeChecks() {}
 
-    /// The status of all members, once one of them leads or knows the leader. A leader that was
-    /// just elected has heard of nobody yet, so it gets a moment for that.
+    /// Polls all members until one is the leader or knows it. A newly elected leader has had no
+    /// contact with its followers yet, so this also waits briefly for that.
     ///
-    /// @throws CommandLineFailure if that does not happen in time
+    /// @throws CommandLineFailure if no leader is found in time
     static ClusterStatus look(CommandLineClient group, Duration time) {
         return look(group, time, 0);
     }
 
-    /// The same for a leader of this term, or of a later one.
+    /// Waits for a leader of this term or a later one.
     static ClusterStatus look(CommandLineClient group, Duration time, long term) {
         group.awaitGroup();
         var start = System.nanoTime();
@@ -59,7 +59,7 @@ final class MembershipChangeChecks {
                                 || member.getFollower().hasLastContactMsAgo());
     }
 
-    /// The members as the leader knows them; none if it has not answered.
+    /// The leader's view of the members; empty if it did not respond.
     private static List<Member> members(ClusterStatus clusterStatus) {
         return clusterStatus
                 .leader()
@@ -73,14 +73,15 @@ final class MembershipChangeChecks {
             var learner = clusterStatus.member(id).filter(member -> !member.getVoter());
             if (learner.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
                 throw CommandLineFailure.failed(
-                                "the leader has not heard of member %d lately: it cannot catch up."
+                                ("the leader has had no recent contact with member %d, so it"
+                                                + " cannot catch up.")
                                         .formatted(id))
-                        .remedy("Start it, and see that it answers in 'balsa cluster status'.");
+                        .remedy("Start it, and check that it responds in 'balsa cluster status'.");
             }
         }
     }
 
-    /// Without a running majority, neither this removal nor any later change could be committed.
+    /// Without a live quorum, neither this removal nor any later change could be committed.
     static void removal(ClusterStatus clusterStatus, List<Long> ids) {
         var left =
                 members(clusterStatus).stream()
@@ -90,9 +91,10 @@ final class MembershipChangeChecks {
         var up = left.stream().filter(member -> isUp(clusterStatus, member)).count();
         if (!left.isEmpty() && up * 2 <= left.size()) {
             throw CommandLineFailure.failed(
-                            "of the %d voters that would be left, only %d can be heard: too few."
+                            ("of the %d voters that would remain, only %d can be reached: not"
+                                            + " a quorum.")
                                     .formatted(left.size(), up))
-                    .remedy("Bring the others back first, or say --force.");
+                    .remedy("Restart the others first, or use --force.");
         }
     }
 
@@ -100,19 +102,21 @@ final class MembershipChangeChecks {
         var target = clusterStatus.member(id);
         if (target.filter(member -> !member.getVoter()).isPresent()) {
             throw CommandLineFailure.failed(
-                            "member %d is a learner, and only voters lead.".formatted(id))
-                    .remedy("'balsa cluster promote %d' makes it one.".formatted(id));
+                            "member %d is a learner, and only a voter can become leader."
+                                    .formatted(id))
+                    .remedy("Promote it with 'balsa cluster promote %d'.".formatted(id));
         }
         if (target.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
             throw CommandLineFailure.failed(
-                            "the leader has not heard of member %d lately, so it cannot take over."
+                            ("the leader has had no recent contact with member %d, so it"
+                                            + " cannot become leader.")
                                     .formatted(id))
-                    .remedy("'balsa cluster status' shows who is there.");
+                    .remedy("Check the members with 'balsa cluster status'.");
         }
     }
 
     private static CommandLineFailure noLeader(ClusterStatus clusterStatus) {
-        return CommandLineFailure.notNow("no member leads: " + clusterStatus.words())
+        return CommandLineFailure.notNow("no leader: " + clusterStatus.words())
                 .remedy(
                         """
                         More than half of the voters must be up and reach each other.

@@ -72,7 +72,7 @@ final class MembershipFormatter {
         if (member.getVoter()) {
             return member.getLearner() ? "voter, leaving" : "voter";
         }
-        return member.getPromotable() ? "learner, to vote" : "learner";
+        return member.getPromotable() ? "learner, promotable" : "learner";
     }
 
     private static String heard(Follower follower) {
@@ -87,7 +87,7 @@ final class MembershipFormatter {
         return switch (follower.getPhase()) {
             case PHASE_PROBING -> "probing";
             case PHASE_REPLICATING -> "replicating";
-            case PHASE_SNAPSHOT -> "gets a snapshot";
+            case PHASE_SNAPSHOT -> "receiving snapshot";
             case PHASE_ISOLATED -> "isolated";
             case PHASE_UNSPECIFIED, UNRECOGNIZED -> "-";
         };

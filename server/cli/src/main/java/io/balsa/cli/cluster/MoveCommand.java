@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "move",
         description = {
-            "Changes the addresses of members, and waits until they answer there.",
-            "Start them there first, with their data: they keep their ids."
+            "Updates the peer addresses of members, and waits until they" + " respond there.",
+            "First restart them at the new addresses with their data; they" + " keep their ids."
         })
 public final class MoveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -35,7 +35,7 @@ public final class MoveCommand implements Callable<Integer> {
             description = "Members with their new addresses.")
     private List<MemberAddress> members = List.of();
 
-    @Option(names = "--no-wait", description = "Do not wait until they answer.")
+    @Option(names = "--no-wait", description = "Do not wait for them to respond.")
     private boolean isLeftAlone;
 
     @Option(
@@ -43,7 +43,7 @@ public final class MoveCommand implements Callable<Integer> {
             defaultValue = "60s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",
-            description = "How long to wait for each (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for each member (default: ${DEFAULT-VALUE}).")
     private Duration within = Duration.ZERO;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `balsa cluster promote`.
-@Command(name = "promote", description = "Gives learners a vote when they are up to date.")
+@Command(name = "promote", description = "Promotes learners to voters once they have caught up.")
 public final class PromoteCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -27,11 +27,11 @@ import java.util.concurrent.Callable;
 @Command(
         name = "status",
         description = {
-            "Shows how each member sees itself, and how the leader sees all members.",
-            "Exits with 1 if one does not answer or none leads, with 3 if none answers."
+            "Shows the status of each member, and the leader's view of the" + " cluster.",
+            "Exits with 1 if a member is unreachable or there is no leader," + " with 3 if all are."
         })
 public final class StatusCommand implements Callable<Integer> {
-    /// The longest wait for a member that is down.
+    /// The maximum timeout for a member that is down.
     private static final Duration PATIENCE_MAX = Duration.ofSeconds(2);
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -45,7 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
             var time = options.timeout();
             var clusterStatus =
                     group.ask(
-                            () -> ProgressBar.Step.of("asking all members"),
+                            () -> ProgressBar.Step.of("querying all members"),
                             ClusterStatus.of(
                                     group, time.compareTo(PATIENCE_MAX) < 0 ? time : PATIENCE_MAX));
             command.getOut()
@@ -140,7 +140,7 @@ public final class StatusCommand implements Callable<Integer> {
         return all;
     }
 
-    /// @throws CommandLineFailure unless all members answer and one leads
+    /// @throws CommandLineFailure unless all members respond and one is the leader
     private static void complain(ClusterStatus clusterStatus) {
         if (clusterStatus.statuses().isEmpty()) {
             throw FailureAdvice.nobody(
@@ -148,15 +148,16 @@ public final class StatusCommand implements Callable<Integer> {
         }
         for (var report : clusterStatus.reports()) {
             if (report instanceof Report.Silent(var endpoint, var reason)) {
-                throw CommandLineFailure.failed(
-                                "%s does not answer: %s".formatted(endpoint, reason))
+                throw CommandLineFailure.failed("%s is unreachable: %s".formatted(endpoint, reason))
                         .at(endpoint.toString())
-                        .remedy("Is it running, and is that its port for clients?");
+                        .remedy("Is it running, and is that its client port?");
             }
         }
         if (clusterStatus.leader().isEmpty()) {
-            throw CommandLineFailure.failed("no member leads: " + clusterStatus.words())
-                    .remedy("More than half of the voters must be up and reach each other.");
+            throw CommandLineFailure.failed("no leader: " + clusterStatus.words())
+                    .remedy(
+                            "A majority of the voters must be up and able to reach each"
+                                    + " other.");
         }
     }
 }

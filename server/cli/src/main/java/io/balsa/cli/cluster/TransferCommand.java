@@ -19,11 +19,12 @@ import java.util.concurrent.Callable;
 /// `balsa cluster transfer`.
 @Command(
         name = "transfer",
-        description = "Makes a voter the leader: the given one, or the one with the longest log.")
+        description =
+                "Transfers leadership to the given voter, or to the most" + " up-to-date one.")
 public final class TransferCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "The next leader.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The new leader.")
     private long to;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -36,7 +37,7 @@ public final class TransferCommand implements Callable<Integer> {
                     MembershipChangeChecks.look(group, options.timeout()), to);
             var transfer =
                     group.admin(
-                            "handing over",
+                            "transferring leadership",
                             admin -> to == 0 ? admin.transfer() : admin.transfer(to));
             var leader =
                     transfer.hasLeader()
@@ -50,7 +51,7 @@ public final class TransferCommand implements Callable<Integer> {
         }
     }
 
-    /// The former leader knows that it no longer leads, but not always who does.
+    /// The former leader knows that it has stepped down, but not always who replaced it.
     private static long leader(ClusterStatus clusterStatus) {
         return clusterStatus.statuses().stream()
                 .filter(MemberStatus::hasLeader)
@@ -61,7 +62,7 @@ public final class TransferCommand implements Callable<Integer> {
 
     private String text(long leader, long term) {
         return switch (options.output(OutputFormat.SIMPLE)) {
-            case SIMPLE -> "member %d leads, term %d%n".formatted(leader, term);
+            case SIMPLE -> "member %d is the leader, term %d%n".formatted(leader, term);
             case TABLE -> {
                 var table = new Table("leader", "term");
                 table.row(Long.toString(leader), Long.toString(term));

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "watch",
         description = {
-            "Shows changes of leader, term, progress and members, as each member sees them,",
+            "Streams each member's view of the leader, term, progress and" + " membership,",
             "until Ctrl-C.",
-            "Progress is shown a few times a second. With -o json, one object on each line."
+            "Progress updates are rate-limited. With -o json, prints one" + " object per line."
         })
 public final class WatchCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -27,7 +27,7 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(
             names = "--changes",
             paramLabel = "COUNT",
-            description = "End after so many lines (default: never).")
+            description = "Exit after this many lines (default: never).")
     private long changes = Long.MAX_VALUE;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();

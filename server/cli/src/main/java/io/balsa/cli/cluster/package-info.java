@@ -1,7 +1,7 @@
-/// `balsa cluster`: shows the group, and changes its members and its leader.
+/// `balsa cluster`: status, membership changes and leadership transfer.
 ///
-/// Before a change, the command checks it against the leader's status, because a group that loses
-/// its majority by mistake cannot accept further changes. Start with [ClusterStatus].
+/// Each change is first checked against the leader's status, because a cluster that loses its
+/// quorum by mistake cannot accept further changes. Start with [ClusterStatus].
 @NullMarked
 package io.balsa.cli.cluster;
 

@@ -10,10 +10,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = {
-            "Prints a script that completes commands, options and their values.",
-            "For now:",
+            "Prints a shell completion script for commands, options and their" + " values.",
+            "For the current shell:",
             "  source <(balsa completion bash)",
-            "To keep it, put that line into ~/.bashrc or ~/.zshrc."
+            "To make it permanent, add that line to ~/.bashrc or ~/.zshrc."
         })
 public final class CompletionCommand implements Runnable {
     enum Shell {
@@ -26,7 +26,7 @@ public final class CompletionCommand implements Runnable {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "bash|zsh", description = "The shell that reads the script.")
+    @Parameters(paramLabel = "bash|zsh", description = "The shell to generate the script for.")
     private Shell shell = Shell.BASH;
 
     @Override

@@ -1,4 +1,4 @@
-/// `balsa completion`: prints scripts for completion in a shell.
+/// `balsa completion`: prints shell completion scripts.
 @NullMarked
 package io.balsa.cli.completion;
 

@@ -30,8 +30,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "check",
         description = {
-            "Shows the configuration of a member, with the source of each value.",
-            "Takes the options of serve, and starts nothing. Prints mistakes one on each line,",
+            "Validates a member's configuration and shows each value with its" + " source.",
+            "Takes the options of serve, but starts nothing. Prints errors" + " one per line,",
             "and exits with 2 if there are any."
         })
 public final class CheckCommand implements Callable<Integer> {
@@ -41,7 +41,7 @@ public final class CheckCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "TOML; without it, the defaults.")
+            description = "The TOML configuration file (default: built-in defaults).")
     private @Nullable Path file;
 
     @Mixin private ConfigOptions options = new ConfigOptions();

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /// `balsa config`.
 @Command(
         name = "config",
-        description = "Checks the configuration of a member, or prints an example to start from.",
+        description = "Validates a member's configuration, or prints an example.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {CheckCommand.class, ExampleCommand.class})
 public final class ConfigCommand {}

@@ -21,19 +21,19 @@ public final class ConfigOptions {
     @Option(
             names = "--listen-addr",
             paramLabel = "HOST:PORT",
-            description = "node.listen_addr: where it listens for other members; LISTEN_ADDR")
+            description = "node.listen_addr: the peer address; LISTEN_ADDR")
     private @Nullable String listenAddress;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "node.data_dir: holds all its data; DATA_DIR")
+            description = "node.data_dir: the data directory; DATA_DIR")
     private @Nullable String dataDirectory;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
-            description = "http.port: where it listens for clients, HTTP and gRPC alike; HTTP_PORT")
+            description = "http.port: the client port, for both HTTP and gRPC; HTTP_PORT")
     private @Nullable String httpPort;
 
     @Option(
@@ -46,7 +46,7 @@ public final class ConfigOptions {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description = {
-                "Any key of the file, such as raft.election_timeout_ms=2000;",
+                "Any configuration key, such as raft.election_timeout_ms=2000;",
                 "in the environment BALSA_RAFT_ELECTION_TIMEOUT_MS, and so on."
             })
     private Map<String, String> settings = new LinkedHashMap<>();

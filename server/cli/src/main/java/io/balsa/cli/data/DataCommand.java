@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Command(
         name = "data",
         aliases = "log",
-        description = "Checks, repairs and shows the data directory of a stopped member.",
+        description = "Verifies, repairs and inspects the data directory of a stopped" + " member.",
         subcommands = DataSnapshotCommand.class)
 public final class DataCommand {
     private static final int ENTRIES_AT_ONCE = 1_000;
@@ -47,7 +47,7 @@ public final class DataCommand {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    /// The open folders of a member.
+    /// The open directories of a member.
     record Disks(DataDirectory directory, LogDirectories logs, FileDisk snapshots)
             implements AutoCloseable {
         static Disks open(Path folder) throws IOException {
@@ -60,7 +60,8 @@ public final class DataCommand {
             return MemberStores.open(logs.files(kind()), snapshots, isRepairing);
         }
 
-        /// RocksDB reads its files itself, so of such a member only the snapshots count.
+        /// RocksDB reads its own files, so with a RocksDB log only snapshot reads count as
+        /// progress.
         MemberStores stores(boolean isRepairing, ReadProgress read) throws IOException {
             var log = logs.files(kind());
             if (log instanceof SegmentFiles(var disk, var segmentBytes)) {
@@ -81,8 +82,8 @@ public final class DataCommand {
 
     @Command(
             description = {
-                "Reads all of a member's data, and says what is damaged.",
-                "Ends with 1 if something is."
+                "Reads all of a member's data and reports any corruption.",
+                "Exits with 1 if the data is corrupt."
             })
     int verify(@Parameters(paramLabel = "DIR", description = "The data directory.") Path folder) {
         var out = spec.commandLine().getOut();
@@ -105,14 +106,15 @@ public final class DataCommand {
                 out.println(verdict.snapshot);
                 out.println(
                         verdict.isIncomplete
-                                ? "What is here is sound, but not complete: when the member starts,"
-                                        + " the others send what it lacks."
-                                : "The data is sound.");
+                                ? "The data is intact but incomplete: when the member starts, it"
+                                        + " gets the rest from its peers."
+                                : "The data is intact.");
                 out.flush();
                 return ExitCode.OK;
             }
             throw CommandLineFailure.failed(
-                    "damaged: %s If the group has other members, start this one: it gets"
+                    ("corrupt: %s If the cluster has other members, start this one: it"
+                                            + " recovers")
                                     .formatted(verdict.damage)
                             + " the data from them. Otherwise restore a backup.");
         } catch (IOException failure) {
@@ -139,14 +141,14 @@ public final class DataCommand {
                                 files.row(columns(report));
                                 report.corruption()
                                         .forEach(
-                                                place -> places.append("damaged: " + place + "\n"));
+                                                place -> places.append("corrupt: " + place + "\n"));
                                 done.incrementAndGet();
                             }
                             return files.text() + places;
                         });
     }
 
-    /// Whatever is the matter with the log.
+    /// Checks the snapshots regardless of the state of the log.
     private String snapshots(Disks disks) throws IOException {
         var read = new ReadProgress();
         var disk = read.counting(disks.snapshots);
@@ -158,9 +160,9 @@ public final class DataCommand {
         var text = new StringBuilder();
         for (var report : reports) {
             if (report.corruption().isEmpty()) {
-                text.append("sound: ").append(report.file()).append('\n');
+                text.append("intact: ").append(report.file()).append('\n');
             }
-            var state = report.isNeeded() ? "damaged: " : "damaged, but not needed any more: ";
+            var state = report.isNeeded() ? "corrupt: " : "corrupt, but no longer needed: ";
             report.corruption().forEach(place -> text.append(state).append(place).append('\n'));
         }
         return text.toString();
@@ -176,9 +178,10 @@ public final class DataCommand {
         };
     }
 
-    /// @param snapshot which snapshot there is
-    /// @param isIncomplete is the log gone or set aside, and not replaced by the others yet?
-    /// @param damage null if the member can start with this data
+    /// @param snapshot describes the newest snapshot
+    /// @param isIncomplete whether the log is missing or quarantined, and not yet recovered from
+    ///   peers
+    /// @param corruption null if the member can start with this data
     private record Verdict(String snapshot, boolean isIncomplete, @Nullable String damage) {
         static Verdict damaged(String damage) {
             return new Verdict("", false, damage);
@@ -202,16 +205,16 @@ public final class DataCommand {
 
     @Command(
             description = {
-                "Sets damaged files aside, as a member does when it starts.",
-                "Then start the member: the others send it the data.",
-                "Without others, restore a backup instead."
+                "Quarantines corrupt files, as a member does at start-up.",
+                "Then start the member: it recovers the data from its peers.",
+                "If it has no peers, restore a backup instead."
             })
     int repair(@Parameters(paramLabel = "DIR", description = "The data directory.") Path folder) {
         var out = spec.commandLine().getOut();
         try (var disks = Disks.open(folder);
                 var stores = open(disks, "checking and repairing", true)) {
             if (stores.repairs().isEmpty()) {
-                out.println("The data is sound. Nothing was changed.");
+                out.println("The data is intact. Nothing was changed.");
             }
             stores.repairs().forEach(out::println);
             out.flush();
@@ -235,14 +238,16 @@ public final class DataCommand {
                             names = "--from",
                             paramLabel = "INDEX",
                             defaultValue = "1",
-                            description = "The first entry. Earlier ones may be in a snapshot.")
+                            description =
+                                    "The first index to print. Earlier entries may exist only in a"
+                                            + " snapshot.")
                     long from,
             @Option(
                             names = "--limit",
                             paramLabel = "COUNT",
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-                            description = "The most entries.")
+                            description = "The maximum number of entries.")
                     long limit) {
         try (var disks = Disks.open(folder);
                 var stores = open(disks, "reading the log", false)) {
@@ -270,7 +275,7 @@ public final class DataCommand {
     private static String text(Entry entry) {
         var text =
                 switch (entry.kind()) {
-                    case BLANK -> "a new leader";
+                    case BLANK -> "no-op (new leader)";
                     case MEMBERSHIP -> MembershipFormat.decode(entry.payload()).toString();
                     case COMMAND -> command(entry);
                 };

@@ -22,10 +22,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "snapshot",
         description = {
-            "Saves all keys of a stopped member in a file, with every write in its log.",
-            "This is for a cluster whose other members are lost for good.",
+            "Saves a snapshot of a stopped member, including every write in" + " its log.",
+            "Use it for disaster recovery, when the other members are" + " permanently lost.",
             "Restore the file as a new cluster.",
-            "The last writes may be some that nobody was promised."
+            "The last writes in it may never have been committed."
         })
 final class DataSnapshotCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -33,12 +33,14 @@ final class DataSnapshotCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR", description = "The data directory.")
     private Path folder = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The new file.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The snapshot file to create.")
     private Path file = Path.of("");
 
     @Option(
             names = "--allow-incomplete",
-            description = "Save a member that has lost data and has not caught up since.")
+            description =
+                    "Save the data even if the member has lost some and has not"
+                            + " caught up since.")
     private boolean allowsIncomplete;
 
     @Override

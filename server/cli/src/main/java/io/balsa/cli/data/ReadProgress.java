@@ -10,12 +10,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Counts what is read from some disks, to show which part of their files that is.
+/// Counts the bytes read from disks, to report progress as a fraction of their total file size.
 final class ReadProgress {
     private final AtomicLong readBytes = new AtomicLong();
     private final AtomicLong allBytes = new AtomicLong();
 
-    /// The same disk, whose files are expected to be read once.
+    /// Wraps a disk whose files are expected to be read once.
     Disk counting(Disk disk) throws IOException {
         for (var name : disk.list()) {
             try (var file = disk.open(name)) {
@@ -25,7 +25,7 @@ final class ReadProgress {
         return new CountedDisk(disk, readBytes);
     }
 
-    /// Any thread may ask.
+    /// Thread-safe.
     ProgressBar.Step step(String text) {
         var read = readBytes.get();
         return read == 0

@@ -1,4 +1,4 @@
-/// `balsa data`: looks into the data directory of a stopped member.
+/// `balsa data`: inspects the data directory of a stopped member.
 @NullMarked
 package io.balsa.cli.data;
 

@@ -32,7 +32,7 @@ final class Demo {
     private static final long START_NANOS_MAX = MINUTES.toNanos(2);
     private static final long STOP_NANOS_MAX = SECONDS.toNanos(10);
 
-    /// Ctrl-C also reaches the member processes, and they may end first.
+    /// Ctrl-C also reaches the member processes, and they may exit first.
     private static final long SIGNAL_MILLIS_MAX = 500;
 
     private static final long RESTART_MILLIS = 2_000;
@@ -48,7 +48,7 @@ final class Demo {
     private volatile boolean hasFailed;
 
     /// @param restarts whether to restart members that have died
-    /// @param options what commands need to find the members, with a leading blank
+    /// @param options the options that commands need to reach the members, with a leading space
     record Habits(boolean restarts, String options) {}
 
     Demo(List<DemoMember> members, DemoPrinter printer, Habits habits) {
@@ -59,7 +59,7 @@ final class Demo {
 
     /// Returns only if the demo fails. Otherwise Ctrl-C ends the process.
     ///
-    /// @param temporary the folder to delete at the end
+    /// @param temporary the directory to delete on exit
     /// @throws CommandLineFailure if the members do not start
     int run(@Nullable Path temporary) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(temporary), "ending"));
@@ -97,10 +97,10 @@ final class Demo {
             explainOnce(answers);
             if (!isReady && System.nanoTime() - start > START_NANOS_MAX) {
                 throw CommandLineFailure.failed(
-                        "the members did not agree on a leader within two minutes");
+                        "the members did not elect a leader within two minutes");
             }
         }
-        new CountDownLatch(1).await(); // The process ends under us.
+        new CountDownLatch(1).await(); // The shutdown hook halts the process.
     }
 
     private void explainOnce(List<Report> answers) {
@@ -156,13 +156,13 @@ final class Demo {
         }
         var member = process.member();
         printer.tell(
-                "member %d (process %d) has ended: %s"
+                "member %d (process %d) has exited: %s"
                         .formatted(member.id(), process.pid(), howItEnded(process)));
         if (!isReady) {
             throw CommandLineFailure.failed("member %d did not start".formatted(member.id()));
         }
         if (!habits.restarts) {
-            printer.tell("press Enter to start it again");
+            printer.tell("press Enter to restart it");
         } else if (!stopping.await(RESTART_MILLIS, MILLISECONDS)) {
             restart(member);
         }
@@ -185,7 +185,7 @@ final class Demo {
                 }
             }
         } catch (IOException failure) {
-            printer.tell("cannot start it again: " + failure.getMessage());
+            printer.tell("cannot restart it: " + failure.getMessage());
         }
     }
 
@@ -200,7 +200,7 @@ final class Demo {
         var process = processes.get(member.id());
         if (stopping.getCount() > 0 && process != null && !process.isAlive()) {
             start(member);
-            printer.tell("member %d starts again".formatted(member.id()));
+            printer.tell("member %d is restarting".formatted(member.id()));
         }
     }
 
@@ -214,19 +214,18 @@ final class Demo {
         }
         printer.tell("stopped");
         if (!hasFailed) {
-            Runtime.getRuntime().halt(ExitCode.OK); // That is how it was meant to end.
+            Runtime.getRuntime().halt(ExitCode.OK); // Ctrl-C is the normal way to stop the demo.
         }
     }
 
-    /// Deletes a folder with all its content, as far as possible. It is in the system's folder for
-    /// temporary files.
+    /// Deletes a temporary directory recursively, on a best-effort basis.
     private static void delete(Path folder) {
         try (var all = Files.walk(folder)) {
             for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);
             }
         } catch (IOException _) {
-            // The file stays in the folder for temporary files.
+            // Left in the system's temporary directory.
         }
     }
 }

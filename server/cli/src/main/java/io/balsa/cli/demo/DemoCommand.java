@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "demo",
         description = {
-            "Runs a cluster on this machine: three members as three processes, on loopback.",
-            "Shows how to use them and what happens, until Ctrl-C."
+            "Runs a local cluster: three members in three processes, on" + " loopback.",
+            "Prints example commands and cluster events until Ctrl-C."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final int MEMBERS_MAX = 9;
@@ -34,27 +34,27 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--members",
             defaultValue = "3",
-            description = "How many (default: ${DEFAULT-VALUE}).")
+            description = "Number of members (default: ${DEFAULT-VALUE}).")
     private int count;
 
     @Option(
             names = "--client-ports",
             split = ",",
             paramLabel = "PORT",
-            description = "One for each member (default: 2379,22379,32379).")
+            description = "Client ports, one per member (default: 2379,22379,32379).")
     private List<Integer> clientPorts = List.of();
 
     @Option(
             names = "--peer-ports",
             split = ",",
             paramLabel = "PORT",
-            description = "Where members talk to each other (default: 2380,22380,32380).")
+            description = "Peer ports, one per member (default: 2380,22380,32380).")
     private List<Integer> peerPorts = List.of();
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Keep the data here, and continue with it (default: a temporary folder).")
+            description = "Keep the data here and reuse it (default: a temporary" + " directory).")
     private @Nullable Path dataDirectory;
 
     @Option(names = "--restart", description = "Restart members that have died.")
@@ -79,7 +79,7 @@ public final class DemoCommand implements Callable<Integer> {
         var printer = new DemoPrinter(spec.commandLine().getOut(), isColoured);
         printer.tell(
                 "starting %d members, data in %s%s"
-                        .formatted(count, folder, isTemporary ? " (removed at the end)" : ""));
+                        .formatted(count, folder, isTemporary ? " (removed on exit)" : ""));
         var demo = new Demo(members, printer, new Demo.Habits(restarts, options(members)));
         return demo.run(isTemporary ? folder : null);
     }

@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 
 /// One member of the demo. It uses loopback only.
 ///
-/// @param folder for its configuration and data
+/// @param directory holds its configuration and data
 record DemoMember(int id, Endpoint client, Endpoint peer, Path folder) {
     static final String HOST = "127.0.0.1";
 
-    /// Members with ids from 1 on, and these ports.
+    /// Creates members with these ports and ids starting at 1.
     static List<DemoMember> layOut(List<Integer> clientPorts, List<Integer> peerPorts, Path in) {
         return IntStream.range(0, clientPorts.size())
                 .mapToObj(i ->
@@ -33,7 +33,7 @@ record DemoMember(int id, Endpoint client, Endpoint peer, Path folder) {
         return folder.resolve("data");
     }
 
-    /// The first member creates the cluster, unless there is data already.
+    /// The first member bootstraps the cluster, unless it already has data.
     String configurationText(List<DemoMember> all) {
         var text = new StringBuilder();
         text.append(

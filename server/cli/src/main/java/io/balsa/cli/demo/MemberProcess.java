@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// A member in a process of its own. It ends when this process does, whatever the reason, because
-/// its input is a pipe from here.
+/// A member in a child process. Its stdin is a pipe from this process, so it exits whenever this
+/// process does.
 final class MemberProcess {
     private static final String MAIN = "io.balsa.cli.Main";
 
@@ -53,8 +53,8 @@ final class MemberProcess {
         };
     }
 
-    /// The command line of `balsa` with these arguments: the same Java, options and class path as
-    /// this process.
+    /// The command line for `balsa` with these arguments, using this process's JVM, options and
+    /// class path.
     private static List<String> command(String... arguments) {
         var command = new ArrayList<String>();
         command.add(java());
@@ -105,12 +105,12 @@ final class MemberProcess {
         return process.onExit().thenApply(Process::exitValue);
     }
 
-    /// Asks the process to end.
+    /// Sends SIGTERM.
     void stop() {
         process.destroy();
     }
 
-    /// Waits for its end, and kills it if that takes too long.
+    /// Waits for the process to exit, and kills it after the timeout.
     void awaitEnd(long nanosMax) {
         try {
             if (!process.waitFor(nanosMax, NANOSECONDS)) {

@@ -27,7 +27,7 @@ final class PortCheck {
         var seen = new HashSet<Integer>(clientPorts);
         if (peerPorts.stream().anyMatch(port -> !seen.add(port))
                 || seen.size() != clientPorts.size() + peerPorts.size()) {
-            throw CommandLineFailure.usage("--client-ports and --peer-ports name a port twice");
+            throw CommandLineFailure.usage("--client-ports and --peer-ports list a port twice");
         }
         var problems = new StringJoiner("; ");
         report("--client-ports", clientPorts, seen, problems);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Compares the status of members with the one before, and describes the changes.
+/// Compares the members' status with the previous poll, and describes the changes.
 final class StatusChanges {
     private final Map<Integer, Boolean> answered = new TreeMap<>();
     private @Nullable Leadership leadership;
@@ -27,7 +27,7 @@ final class StatusChanges {
         return sentences;
     }
 
-    /// Was there a leader in the latest status?
+    /// Whether the latest poll found a leader.
     boolean isLed() {
         return isLed;
     }
@@ -42,20 +42,21 @@ final class StatusChanges {
         if (before != null && before != isAnswering) {
             sentences.add(
                     report instanceof Report.Unknown(var reason)
-                            ? "member %d does not answer: %s".formatted(id, reason)
-                            : "member %d answers again".formatted(id));
+                            ? "member %d is unreachable: %s".formatted(id, reason)
+                            : "member %d is reachable again".formatted(id));
         }
     }
 
     private void compareLeaders(Map<Integer, Report> reports, List<String> sentences) {
         var now = leadership(reports);
         if (now != null && !now.equals(leadership)) {
-            sentences.add("member %d leads term %d".formatted(now.member, now.term));
+            sentences.add("member %d is the leader in term %d".formatted(now.member, now.term));
             leadership = now;
         } else if (now != null && !isLed) {
-            sentences.add("member %d still leads term %d".formatted(now.member, now.term));
+            sentences.add(
+                    "member %d is still the leader in term %d".formatted(now.member, now.term));
         } else if (now == null && isLed) {
-            sentences.add("nobody leads");
+            sentences.add("there is no leader");
         }
         isLed = now != null;
     }

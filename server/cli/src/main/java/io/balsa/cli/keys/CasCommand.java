@@ -37,8 +37,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "cas",
         description = {
-            "Writes a key if it is as expected (compare-and-set), exactly once.",
-            "Otherwise exits with 1 and shows the present value."
+            "Writes a key if a condition holds (compare-and-set), exactly" + " once.",
+            "Otherwise exits with 1 and shows the current value."
         })
 public final class CasCommand implements Callable<Integer> {
     static final CommandLineFailure.Story NOT_AS_EXPECTED =
@@ -46,7 +46,7 @@ public final class CasCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "Any text except an empty one.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key; must not be empty.")
     private String key = "";
 
     @Parameters(
@@ -63,7 +63,7 @@ public final class CasCommand implements Callable<Integer> {
             names = "--lease",
             paramLabel = "ID",
             converter = LeaseIdConverter.class,
-            description = "Delete the key when this lease ends ('balsa lease grant').")
+            description = "Attach the key to this lease (see 'balsa lease grant').")
     private long lease;
 
     @ArgGroup(multiplicity = "1", heading = "The condition, one of:%n")
@@ -80,29 +80,30 @@ public final class CasCommand implements Callable<Integer> {
                 names = "--if-version",
                 required = true,
                 paramLabel = "COUNT",
-                description = "Its version: how often it was written ('balsa get -o table').")
+                description = "The key has this version (see 'balsa get -o table').")
         private @Nullable Long version;
 
         @Option(
                 names = "--if-revision",
                 required = true,
                 paramLabel = "REVISION",
-                description = "It was last written at this revision.")
+                description = "The key was last modified at this revision.")
         private @Nullable Long revision;
 
         @Option(
                 names = "--if-value",
                 required = true,
                 paramLabel = "TEXT",
-                description = "It has this value.")
+                description = "The key has this value.")
         private @Nullable String value;
 
         @Option(
                 names = "--if-lock-held",
                 required = true,
                 description = {
-                    "The lock is still held for which 'balsa lock' or 'balsa elect' runs this",
-                    "command (BALSA_LOCK_KEY, BALSA_FENCING_TOKEN)."
+                    "The lock under which 'balsa lock' or 'balsa elect' runs this"
+                            + " command is still",
+                    "held (BALSA_LOCK_KEY, BALSA_FENCING_TOKEN)."
                 })
         private boolean isLockHeld;
 
@@ -131,7 +132,7 @@ public final class CasCommand implements Callable<Integer> {
             var token = environment.getOrDefault("BALSA_FENCING_TOKEN", "");
             if (key.isEmpty() || !token.matches("[1-9][0-9]{0,17}")) {
                 throw CommandLineFailure.usage(
-                        "--if-lock-held is for commands that 'balsa lock' or 'balsa elect' runs:"
+                        "--if-lock-held works only under 'balsa lock' or 'balsa elect':"
                                 + " BALSA_LOCK_KEY and BALSA_FENCING_TOKEN are not set");
             }
             return Condition.compare(
@@ -144,7 +145,8 @@ public final class CasCommand implements Callable<Integer> {
         private static long atLeastOne(String option, long number) {
             if (number < 1) {
                 throw CommandLineFailure.usage(
-                        "%s must be at least 1, not %d; --if-absent is for keys that are not there"
+                        ("%s must be at least 1, not %d; use --if-absent for a key that"
+                                        + " does not exist")
                                 .formatted(option, number));
             }
             return number;
@@ -173,10 +175,10 @@ public final class CasCommand implements Callable<Integer> {
 
     private Operation update(ByteString name) {
         if (isDelete == (value != null)) {
-            throw CommandLineFailure.usage("either name a VALUE to write or say --delete");
+            throw CommandLineFailure.usage("specify either a VALUE to write or --delete");
         }
         if (isDelete && lease != 0) {
-            throw CommandLineFailure.usage("--delete and --lease exclude each other");
+            throw CommandLineFailure.usage("--delete and --lease are mutually exclusive");
         }
         return value == null
                 ? Operation.delete(KeyRange.of(name))
@@ -203,7 +205,7 @@ public final class CasCommand implements Callable<Integer> {
         };
     }
 
-    /// The key as it is, if it was not written.
+    /// The current key-value, if the compare failed.
     private static Optional<KeyValue> actual(KvResponse.Committed swapped) {
         return swapped.succeeded() ? Optional.empty() : swapped.page(0).first();
     }
@@ -215,7 +217,7 @@ public final class CasCommand implements Callable<Integer> {
         }
         return actual(swapped)
                 .map(this::remark)
-                .orElseGet(() -> "not written: '%s' is not there".formatted(key));
+                .orElseGet(() -> "not written: key '%s' not found".formatted(key));
     }
 
     private String remark(KeyValue actual) {

@@ -19,8 +19,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "compact",
         description = {
-            "Removes all revisions before the given one, to free memory.",
-            "The given revision is then the first that can be read."
+            "Discards all revisions before the given one, to free space.",
+            "The given revision becomes the oldest that can be read."
         })
 public final class CompactCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

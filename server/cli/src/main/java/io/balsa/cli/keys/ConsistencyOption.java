@@ -13,9 +13,10 @@ final class ConsistencyOption {
             defaultValue = "linearizable",
             completionCandidates = ConsistencyOption.Names.class,
             description = {
-                "linearizable sees every write that was acknowledged before;",
-                "follower promises the same, and asks a member that does not lead;",
-                "local reads what one member has, which may be old, and works without a leader",
+                "linearizable sees every previously acknowledged write;",
+                "follower gives the same guarantee, but is served by a follower;",
+                "local reads one member's state, which may be stale, and works"
+                        + " without a leader",
                 "(default: ${DEFAULT-VALUE})."
             })
     private Consistency consistency = Consistency.LINEARIZABLE;

@@ -26,7 +26,7 @@ import java.util.concurrent.Callable;
         name = "get",
         description = {
             "Reads a key, or all keys with a prefix. Exits with 1 if there is none.",
-            "Simple output is the value alone; with --prefix, key, tab and value on a line each."
+            "Prints the value; with --prefix, one tab-separated key and value" + " per line."
         })
 public final class GetCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -39,7 +39,7 @@ public final class GetCommand implements Callable<Integer> {
 
     @Option(
             names = "--raw",
-            description = "Print only the bytes of the value, without an end of line.")
+            description = "Print only the raw bytes of the value, without a newline.")
     private boolean isRaw;
 
     @Mixin private LimitOption limit = new LimitOption();
@@ -54,7 +54,7 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() {
         if (isRaw && (isPrefix || options.output(OutputFormat.SIMPLE) != OutputFormat.SIMPLE)) {
             throw CommandLineFailure.usage(
-                    "--raw is for the value of one key: leave --prefix and -o out");
+                    "--raw is for the value of one key: omit --prefix and -o");
         }
         var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
         var query =
@@ -84,7 +84,7 @@ public final class GetCommand implements Callable<Integer> {
         PairFormatter.explain(page, output, command.getErr());
     }
 
-    /// Other output is text, this is bytes.
+    /// Bypasses the text writer, because the value is binary.
     private static void write(ByteString value) {
         System.out.writeBytes(value.toByteArray());
         System.out.flush();

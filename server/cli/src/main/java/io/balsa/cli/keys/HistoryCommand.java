@@ -23,9 +23,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "history",
         description = {
-            "Shows the changes of a key since the last compaction, the latest first.",
-            "Simple output is revision, tab and value on a line each; a deletion has no value.",
-            "Exits with 1 if there is none."
+            "Shows the changes of a key since the last compaction, newest" + " first.",
+            "Prints one tab-separated revision and value per line; a deletion" + " has no value.",
+            "Exits with 1 if there are none."
         })
 public final class HistoryCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -36,7 +36,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "COUNT",
-            description = "At most so many changes (default: 1,000, which is the most).")
+            description = "Maximum number of changes (default and upper limit: 1,000).")
     private int limit = 1_000;
 
     @Mixin private ConsistencyOption consistency = new ConsistencyOption();

@@ -6,23 +6,24 @@ import io.balsa.cli.terminal.CommandLineFailure;
 
 import java.io.IOException;
 
-/// Converts typed keys and values into bytes.
+/// Converts key and value arguments to bytes.
 public final class KeyValueArguments {
-    static final String DESCRIPTION = "Any text; - reads the value from standard input.";
+    static final String DESCRIPTION = "The value; - reads it from standard input.";
 
-    /// The most bytes read from standard input. Many times what a group accepts by default.
+    /// The limit for a value from standard input. Far above what a cluster accepts by default.
     private static final int STDIN_BYTES_MAX = 64 << 20;
 
     private static final String STDIN = "-";
 
-    /// Java replaces arguments that are not valid in the process' character set by this character.
+    /// The JVM substitutes this character for bytes of an argument that are invalid in the
+    /// process's charset.
     private static final char LOST = '\uFFFD';
 
     private KeyValueArguments() {}
 
-    /// A key.
+    /// Converts a key.
     ///
-    /// @throws CommandLineFailure if such a key cannot exist
+    /// @throws CommandLineFailure if the key is invalid
     static ByteString key(String typed) {
         if (typed.isEmpty()) {
             throw CommandLineFailure.usage("KEY is empty: a key has at least one byte");
@@ -30,14 +31,13 @@ public final class KeyValueArguments {
         return text("KEY", typed);
     }
 
-    /// A key prefix, the end of a range, or the name of a lock.
+    /// Converts a key prefix, a range end, or a lock name.
     ///
-    /// @param name of the option or parameter
-    /// @throws CommandLineFailure if the terminal lost some of it
+    /// @param name the name of the option or parameter
+    /// @throws CommandLineFailure if the argument is invalid in the process's charset
     public static ByteString text(String name, String typed) {
         if (typed.indexOf(LOST) >= 0) {
-            throw CommandLineFailure.usage(
-                            name + " is not text in the character set of this terminal")
+            throw CommandLineFailure.usage(name + " is not valid in this terminal's character set")
                     .remedy("Set LC_ALL=C.UTF-8, or pass the VALUE through standard input: -");
         }
         return ByteString.copyFromUtf8(typed);
@@ -54,12 +54,12 @@ public final class KeyValueArguments {
             var bytes = System.in.readNBytes(STDIN_BYTES_MAX + 1);
             if (bytes.length > STDIN_BYTES_MAX) {
                 throw CommandLineFailure.usage(
-                        "the standard input has more than %d bytes".formatted(STDIN_BYTES_MAX));
+                        "standard input is larger than %d bytes".formatted(STDIN_BYTES_MAX));
             }
             return ByteString.copyFrom(bytes);
         } catch (IOException failure) {
             throw CommandLineFailure.failed(
-                    "the standard input cannot be read: " + failure.getMessage(), failure);
+                    "cannot read standard input: " + failure.getMessage(), failure);
         }
     }
 }

@@ -11,7 +11,7 @@ final class LimitOption {
     @Option(
             names = "--limit",
             paramLabel = "COUNT",
-            description = "At most so many keys (default: all).")
+            description = "Maximum number of keys (default: all).")
     private @Nullable Integer limit;
 
     /// 0 for all.

@@ -13,11 +13,11 @@ import io.balsa.client.KvResponse;
 
 import java.io.PrintWriter;
 
-/// Formats the pairs of an answer, with an end of line after the last.
+/// Formats the key-values of a response as newline-terminated text.
 final class PairFormatter {
     private PairFormatter() {}
 
-    /// Which part of each pair to print.
+    /// Which part of each key-value to print.
     enum Part {
         KEY,
         VALUE,
@@ -32,7 +32,7 @@ final class PairFormatter {
         };
     }
 
-    /// Explains what the limit cut off and what cannot be shown. JSON contains this already.
+    /// Reports keys omitted by the limit, and binary values. JSON output already shows both.
     static void explain(KvResponse.Page page, OutputFormat output, PrintWriter err) {
         if (output == OutputFormat.JSON) {
             return;
@@ -42,7 +42,8 @@ final class PairFormatter {
         }
         if (output == OutputFormat.SIMPLE
                 && !page.keyValues().stream().allMatch(pair -> pair.value().isValidUtf8())) {
-            err.println("a value is not text: --raw writes its bytes, -o json has them in Base64");
+            err.println(
+                    "a value is not UTF-8: use --raw for its bytes, or -o json for" + " Base64");
         }
         err.flush();
     }
@@ -50,7 +51,7 @@ final class PairFormatter {
     /// The failure if there is no such key.
     static CommandLineFailure none(String key, boolean isPrefix) {
         return CommandLineFailure.notFound(
-                (isPrefix ? "no key starts with '%s'" : "'%s' is not there").formatted(key));
+                (isPrefix ? "no key starts with '%s'" : "key '%s' not found").formatted(key));
     }
 
     private static String simple(KvResponse.Page page, Part part) {
@@ -70,7 +71,7 @@ final class PairFormatter {
         return text.toString();
     }
 
-    /// For a program or file: unchanged.
+    /// Escapes control characters for a terminal; pipes and files get the value unchanged.
     private static String value(String text) {
         return Terminal.isThere() ? Terminal.harmless(text) : text;
     }
@@ -98,7 +99,7 @@ final class PairFormatter {
         return Json.text(json) + "\n";
     }
 
-    /// Adds one pair.
+    /// Adds one key-value.
     static void put(ObjectNode json, KeyValue pair, Part part) {
         PrintableBytes.put(json, "key", pair.key());
         if (part != Part.KEY) {
@@ -110,7 +111,7 @@ final class PairFormatter {
         putLease(json, pair.lease());
     }
 
-    /// Adds the lease of a pair, if it has one.
+    /// Adds the key's lease, if it has one.
     private static void putLease(ObjectNode json, long lease) {
         if (lease != 0) {
             json.put("lease", LeaseIdConverter.text(lease));

@@ -7,7 +7,7 @@ import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import java.util.Base64;
 
-/// Formats keys and values, which are bytes, for people and for JSON.
+/// Formats binary keys and values for display and for JSON.
 public final class PrintableBytes {
     private PrintableBytes() {}
 

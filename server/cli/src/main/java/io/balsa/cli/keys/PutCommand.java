@@ -21,13 +21,13 @@ import java.util.concurrent.Callable;
 @Command(
         name = "put",
         description = {
-            "Writes a key, exactly once even if the request has to be repeated.",
-            "After a failure, the exit code says whether it may have happened."
+            "Writes a key, exactly once even if the request is retried.",
+            "On failure, the exit code tells whether the write may have been" + " applied."
         })
 public final class PutCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "Any text except an empty one.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key; must not be empty.")
     private String key = "";
 
     @Parameters(index = "1", paramLabel = "VALUE", description = KeyValueArguments.DESCRIPTION)
@@ -43,12 +43,12 @@ public final class PutCommand implements Callable<Integer> {
                 names = "--lease",
                 paramLabel = "ID",
                 converter = LeaseIdConverter.class,
-                description = "Delete the key when this lease ends ('balsa lease grant').")
+                description = "Attach the key to this lease (see 'balsa lease grant').")
         private long id;
 
         @Option(
                 names = {"--keep-lease", "--ignore-lease"},
-                description = "Keep the lease that the key has now.")
+                description = "Keep the key's current lease.")
         private boolean isKept;
     }
 

@@ -27,27 +27,27 @@ import java.util.concurrent.Callable;
 @Command(
         name = "range",
         description = {
-            "Reads the keys of a range in order, at one moment. The default is all keys.",
-            "Simple output is key, tab and value on a line each. Exits with 1 if there is none."
+            "Reads a key range in order, at a single revision. The default is" + " all keys.",
+            "Prints one tab-separated key and value per line. Exits with 1 if" + " there are none."
         })
 public final class RangeCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Keys that start with this.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Keys with this prefix.")
     private @Nullable String prefix;
 
-    @Option(names = "--from", paramLabel = "KEY", description = "This key and those after it.")
+    @Option(names = "--from", paramLabel = "KEY", description = "Start of the range, inclusive.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "KEY", description = "Only keys before this one.")
+    @Option(names = "--to", paramLabel = "KEY", description = "End of the range, exclusive.")
     private @Nullable String to;
 
     @Mixin private LimitOption limit = new LimitOption();
 
-    @Option(names = "--keys-only", description = "Leave the values out.")
+    @Option(names = "--keys-only", description = "Print only the keys.")
     private boolean isKeysOnly;
 
-    @Option(names = "--count-only", description = "Only how many there are.")
+    @Option(names = "--count-only", description = "Print only the number of keys.")
     private boolean isCountOnly;
 
     @Mixin private RevisionOption revision = new RevisionOption();
@@ -70,7 +70,7 @@ public final class RangeCommand implements Callable<Integer> {
             command.getOut().print(text(page));
             command.getOut().flush();
             if (page.count() == 0) {
-                throw CommandLineFailure.notFound("no key is in that range");
+                throw CommandLineFailure.notFound("no keys in that range");
             }
             if (!isCountOnly) {
                 PairFormatter.explain(page, options.output(OutputFormat.SIMPLE), command.getErr());
@@ -82,8 +82,7 @@ public final class RangeCommand implements Callable<Integer> {
     private KeyRange keys() {
         if (prefix != null) {
             if (from != null || to != null) {
-                throw CommandLineFailure.usage(
-                        "--prefix is a range of its own: leave --from and --to out");
+                throw CommandLineFailure.usage("--prefix cannot be combined with --from or --to");
             }
             return KeyRange.startingWith(KeyValueArguments.text("--prefix", prefix));
         }
@@ -97,7 +96,7 @@ public final class RangeCommand implements Callable<Integer> {
         var end = KeyValueArguments.text("--to", to);
         if (ByteString.unsignedLexicographicalComparator().compare(first, end) >= 0) {
             throw CommandLineFailure.usage(
-                    "no key is from '%s' on and before '%s'".formatted(from, to));
+                    "empty range: --from '%s' is not before --to '%s'".formatted(from, to));
         }
         return new KeyRange(first, end);
     }

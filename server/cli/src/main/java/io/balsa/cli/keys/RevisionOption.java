@@ -11,12 +11,12 @@ final class RevisionOption {
     @Option(
             names = "--revision",
             paramLabel = "REVISION",
-            description = "Read what was there at this revision (default: now).")
+            description = "Read at this revision (default: the latest).")
     private @Nullable Long revision;
 
     /// The chosen revision; 0 for the latest.
     ///
-    /// @throws CommandLineFailure if it makes no sense
+    /// @throws CommandLineFailure if the value is invalid
     long revision() {
         if (revision == null) {
             return 0;

@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
 @Command(
         name = "txn",
         description = {
-            "Changes several keys in one revision if all conditions hold, exactly once.",
+            "Atomically changes several keys if all conditions hold, exactly" + " once.",
             "Otherwise changes nothing and exits with 1. Each option may be repeated."
         })
 public final class TxnCommand implements Callable<Integer> {
@@ -40,7 +40,8 @@ public final class TxnCommand implements Callable<Integer> {
             arity = "2",
             paramLabel = "KEY REVISION",
             hideParamSyntax = true,
-            description = "The key was last written at this revision; 0 if it must not exist.")
+            description =
+                    "The key was last modified at this revision; 0 if it must not" + " exist.")
     private List<String> revisions = new ArrayList<>();
 
     @Option(
@@ -64,7 +65,7 @@ public final class TxnCommand implements Callable<Integer> {
             arity = "2",
             paramLabel = "KEY VALUE",
             hideParamSyntax = true,
-            description = "Write a key that exists. It keeps its lease.")
+            description = "Update an existing key and keep its lease.")
     private List<String> updates = new ArrayList<>();
 
     @Option(names = "--delete", paramLabel = "KEY", description = "Delete a key.")
@@ -105,12 +106,12 @@ public final class TxnCommand implements Callable<Integer> {
         deletions.forEach(
                 key -> all.add(Operation.delete(KeyRange.of(KeyValueArguments.key(key)))));
         if (all.isEmpty()) {
-            throw CommandLineFailure.usage("say what to change: --put, --update or --delete");
+            throw CommandLineFailure.usage("no operation given: use --put, --update or --delete");
         }
         return all.toArray(Operation[]::new);
     }
 
-    /// @param words a key, its text, the next key, and so on
+    /// @param words alternating keys and values
     private static <T> List<T> each(List<String> words, BiFunction<ByteString, String, T> form) {
         var all = new ArrayList<T>();
         for (var i = 0; i < words.size(); i += 2) {

@@ -30,10 +30,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "watch",
         description = {
-            "Shows each change of a key, or of all keys with a prefix, when it happens, until",
-            "Ctrl-C. If a member fails, the watch continues at another one.",
-            "Simple output is put, key and value, or delete and key, with tabs between them;",
-            "with -o table the revision comes first, with -o json one object is on each line."
+            "Streams the changes of a key, or of all keys with a prefix," + " until",
+            "Ctrl-C. If a member fails, the watch resumes on another one.",
+            "Prints tab-separated lines: put, key and value, or delete and" + " key;",
+            "-o table puts the revision first, and -o json prints one object" + " per line."
         })
 public final class WatchKeysCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -47,15 +47,17 @@ public final class WatchKeysCommand implements Callable<Integer> {
     @Option(
             names = "--revision",
             paramLabel = "NUMBER",
-            description = "Begin with the changes of this revision (default: the next one).")
+            description = "Start at this revision (default: the next one).")
     private long revision;
 
     @Option(
             names = "--current",
-            description = "First show the keys as they are now, and then every later change.")
+            description = "Print the current keys first, then every later change.")
     private boolean isCurrentWanted;
 
-    @Option(names = "--previous", description = "Also show the key before the change (-o json).")
+    @Option(
+            names = "--previous",
+            description = "Include the previous key-value (requires -o json).")
     private boolean isPreviousWanted;
 
     @Option(
@@ -72,10 +74,10 @@ public final class WatchKeysCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("--revision and --changes must be at least 1");
         }
         if (isPreviousWanted && options.output(OutputFormat.SIMPLE) != OutputFormat.JSON) {
-            throw CommandLineFailure.usage("--previous is shown with -o json only");
+            throw CommandLineFailure.usage("--previous requires -o json");
         }
         if (isCurrentWanted && revision > 0) {
-            throw CommandLineFailure.usage("--current and --revision exclude each other");
+            throw CommandLineFailure.usage("--current and --revision are mutually exclusive");
         }
         var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
         var keys = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
@@ -96,7 +98,7 @@ public final class WatchKeysCommand implements Callable<Integer> {
         }
     }
 
-    /// The change that made a key what it is now.
+    /// The put event that produced the current key-value.
     private static Change put(KeyValue pair) {
         return new Change(pair, Optional.empty());
     }

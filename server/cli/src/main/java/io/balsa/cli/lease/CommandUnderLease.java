@@ -13,27 +13,28 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// A command that may run only while a lease is held.
+/// A child command that may run only while a lease is held.
 ///
-/// @param end of the lease. If it is lost, the command and all that it started are ended
-/// @param ttl of the lease
-/// @param signal completes when this process is to end; the command is then asked to end, too
-/// @param loss what it means if the lease is lost, for the error message
+/// @param end completes when the lease ends. If the lease is lost, the command and its descendants
+///   are terminated
+/// @param ttl the TTL of the lease
+/// @param signal completes when this process receives a signal, which is forwarded to the command
+/// @param loss the error message if the lease is lost
 public record CommandUnderLease(
         CompletableFuture<Void> end, Duration ttl, CompletableFuture<Void> signal, String loss) {
-    /// How long a command may take to end after a signal.
+    /// How long a command may take to exit after a signal.
     private static final Duration STOP_MAX = Duration.ofSeconds(10);
 
-    /// The client considers the lease lost a tenth of its TTL before it ends. Half of that is for
-    /// the command.
+    /// The client considers the lease lost a tenth of its TTL before it expires. The command gets
+    /// half of that to exit.
     private static final int STOP_SHARE = 20;
 
-    /// What shells answer if there is no such command.
+    /// The shell's exit code for "command not found".
     private static final int NO_COMMAND = 127;
 
     /// Runs a command, and returns its exit code.
     ///
-    /// @param variables what it finds in its environment, besides that of this process
+    /// @param variables environment variables to add to those of this process
     /// @throws CommandLineFailure if there is no such command, or if the lease is lost
     public int run(List<String> command, Map<String, String> variables)
             throws InterruptedException {
@@ -71,8 +72,9 @@ public record CommandUnderLease(
         }
     }
 
-    /// Ends a command and all that it started: politely first, and by force when the time is up or
-    /// the lock is lost. A script gets its signal before its steps, so that it begins no other.
+    /// Terminates a command and its descendants: with SIGTERM first, and with SIGKILL after the
+    /// timeout or when the lock is lost. A script is signalled before its children, so that it
+    /// starts no new ones.
     private static void stop(Process process, Duration most, CompletableFuture<?> loss)
             throws InterruptedException {
         var all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
@@ -83,7 +85,8 @@ public record CommandUnderLease(
                     CompletableFuture.anyOf(CompletableFuture.allOf(exits), loss)
                             .get(most.toMillis(), MILLISECONDS);
         } catch (ExecutionException | TimeoutException _) {
-            // Scripts may have started more at their end. Listed first: the dead have no children.
+            // Scripts may have spawned more children while exiting. List them before killing: a
+            // dead process has no descendants.
             Stream.concat(all.stream(), all.stream().flatMap(ProcessHandle::descendants))
                     .toList()
                     .forEach(ProcessHandle::destroyForcibly);

@@ -2,13 +2,13 @@ package io.balsa.cli.lease;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Keeps this process alive after a signal until its work is over. Java would end at once: a
-/// command that it started would go on, and others would have to wait for the end of a lease.
+/// Delays JVM shutdown after a signal until the work is finished. Otherwise a child command would
+/// keep running, and other clients would have to wait for the lease to expire.
 public final class DelayedShutdown {
     private final CompletableFuture<Void> signal = new CompletableFuture<>();
     private final CompletableFuture<Integer> end = new CompletableFuture<>();
 
-    /// From now on, signals are delayed.
+    /// Installs the shutdown hook.
     public void begin() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "ending"));
     }
@@ -20,12 +20,12 @@ public final class DelayedShutdown {
         }
     }
 
-    /// Completes when the process is to end.
+    /// Completes when the process receives a signal.
     public CompletableFuture<Void> signal() {
         return signal;
     }
 
-    /// The work is over. If there was a signal, the process ends with this code.
+    /// Marks the work as finished. If there was a signal, the process exits with this code.
     public void end(int exitCode) {
         end.complete(exitCode);
     }

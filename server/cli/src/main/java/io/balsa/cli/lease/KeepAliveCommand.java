@@ -28,11 +28,12 @@ import java.util.concurrent.Callable;
 @Command(
         name = "keep-alive",
         description = {
-            "Renews a lease in time, until Ctrl-C. Then it ends when its time is over.",
-            "Says when no member renews it ('in doubt'), and exits if it is lost.",
+            "Keeps a lease alive until Ctrl-C. After that, it expires at the" + " end of its TTL.",
+            "Reports when renewals fail ('in doubt'), and exits if the lease" + " is lost.",
             "",
-            "With a COMMAND, such as a service that has registered itself, the lease ends with the",
-            "command, and its keys are deleted at once. If the lease is lost, the command is ended."
+            "With a COMMAND, such as a registered service, the lease is"
+                    + " revoked and its keys are",
+            "deleted when the command exits. If the lease is lost, the" + " command is terminated."
         })
 final class KeepAliveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -41,13 +42,13 @@ final class KeepAliveCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "ID",
             converter = LeaseIdConverter.class,
-            description = "The id of the lease.")
+            description = "The lease id.")
     private long id;
 
     @Parameters(
             index = "1..*",
             paramLabel = "COMMAND",
-            description = "A command to run meanwhile. Put -- before it.")
+            description = "A command to run while the lease is held. Put -- before it.")
     private List<String> command = List.of();
 
     @Option(names = "--once", description = "Renew it once, and exit.")
@@ -58,7 +59,7 @@ final class KeepAliveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (isOnce && !command.isEmpty()) {
-            throw CommandLineFailure.usage("--once and COMMAND exclude each other");
+            throw CommandLineFailure.usage("--once and COMMAND are mutually exclusive");
         }
         var line = spec.commandLine();
         try (var group = options.openClient(line.getErr())) {
@@ -83,7 +84,7 @@ final class KeepAliveCommand implements Callable<Integer> {
     /// Runs the command, then revokes the lease, and returns the exit code of the command.
     private int runUnder(KeptLease lease) throws InterruptedException {
         var shutdown = new DelayedShutdown();
-        var loss = "the lease %s is lost".formatted(LeaseIdConverter.text(id));
+        var loss = "lease %s was lost".formatted(LeaseIdConverter.text(id));
         var exitCode = ExitCode.FAILED;
         try (lease) {
             shutdown.begin();
@@ -103,7 +104,7 @@ final class KeepAliveCommand implements Callable<Integer> {
                         .formatted(LeaseIdConverter.text(id), Ttl.text(ttlMillis));
     }
 
-    /// The command fails when the lease is lost, and then says why.
+    /// Does not print a loss: the command fails then, and reports the reason.
     private void show(LeaseState state) {
         if (state != LeaseState.LOST) {
             var out = spec.commandLine().getOut();

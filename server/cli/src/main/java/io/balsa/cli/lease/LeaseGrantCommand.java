@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "grant",
         description = {
-            "Creates a lease, and shows its id.",
-            "It ends after TTL, unless 'balsa lease keep-alive' renews it."
+            "Grants a lease and prints its id.",
+            "It expires after TTL unless 'balsa lease keep-alive' renews it."
         })
 final class LeaseGrantCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -31,8 +31,8 @@ final class LeaseGrantCommand implements Callable<Integer> {
             paramLabel = "TTL",
             converter = Ttl.class,
             description = {
-                "How long it lives after each renewal, in seconds, or such as 1500ms or 2m.",
-                "Members grant no less than one and a half election timeouts."
+                "Time to live, in seconds or with a unit, such as 1500ms or 2m.",
+                "The minimum that is granted is 1.5 election timeouts."
             })
     private Duration ttl = Duration.ZERO;
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// `balsa lease list`.
 @Command(
         name = "list",
-        description = "Shows the ids of all leases, one on each line. The first ends first.")
+        description = "Lists the ids of all leases, one per line, in order of expiry.")
 final class LeaseListCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 

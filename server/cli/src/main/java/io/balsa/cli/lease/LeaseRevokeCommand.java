@@ -15,14 +15,14 @@ import picocli.CommandLine.Spec;
 import java.util.concurrent.Callable;
 
 /// `balsa lease revoke ID`.
-@Command(name = "revoke", description = "Ends a lease now, and deletes its keys.")
+@Command(name = "revoke", description = "Revokes a lease and deletes its keys.")
 final class LeaseRevokeCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "ID",
             converter = LeaseIdConverter.class,
-            description = "The id of the lease.")
+            description = "The lease id.")
     private long lease;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 @Command(
         name = "timetolive",
         description = {
-            "Shows how long a lease lives after each renewal, and how much of that is left.",
-            "Exits with 1 if there is no such lease (any more)."
+            "Shows the granted and the remaining TTL of a lease.",
+            "Exits with 1 if the lease does not exist."
         })
 final class TimeToLiveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -33,10 +33,10 @@ final class TimeToLiveCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ID",
             converter = LeaseIdConverter.class,
-            description = "The id of the lease.")
+            description = "The lease id.")
     private long id;
 
-    @Option(names = "--keys", description = "Also show the keys of the lease.")
+    @Option(names = "--keys", description = "Also list the keys attached to the lease.")
     private boolean areKeysWanted;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -49,7 +49,8 @@ final class TimeToLiveCommand implements Callable<Integer> {
                     group.leases("reading", leases -> leases.status(id, areKeysWanted))
                             .orElseThrow(() ->
                                     CommandLineFailure.notFound(
-                                            "there is no lease %s: it has ended, or never was"
+                                            ("lease %s not found: it has expired, was revoked, or never"
+                                                            + " existed")
                                                     .formatted(LeaseIdConverter.text(id))));
             command.getOut().print(text(lease));
             command.getOut().flush();

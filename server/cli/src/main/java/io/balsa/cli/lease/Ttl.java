@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/// How long leases live: read as seconds, or with a unit, and written in seconds.
+/// Parses a TTL, in seconds or with a unit, and formats it in seconds.
 final class Ttl implements ITypeConverter<Duration> {
     private final DurationConverter durations = new DurationConverter();
 

@@ -1,4 +1,4 @@
-/// The commands for leases, with the words of `etcdctl`.
+/// The lease commands. Their names and output match `etcdctl`.
 @NullMarked
 package io.balsa.cli.lease;
 

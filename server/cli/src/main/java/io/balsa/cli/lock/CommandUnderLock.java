@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Gets a lock, and holds it while a command runs, or until the process gets a signal.
+/// Acquires a lock and holds it while a command runs, or until the process receives a signal.
 ///
-/// The lock is released when the command has ended, never before.
+/// The lock is released only after the command has exited.
 final class CommandUnderLock {
     private final String name;
     private final String value;
@@ -39,12 +39,12 @@ final class CommandUnderLock {
 
     /// Returns the exit code.
     ///
-    /// @param verb what this process does while it has the lock, such as `leads`
+    /// @param verb the first words of the line printed after acquiring the lock
     int run(CommandLine line, String verb) throws InterruptedException {
         var exitCode = ExitCode.FAILED;
         try (var group = options.client().openClient(line.getErr())) {
             var election = group.recipes().withTtl(options.ttl()).election(name);
-            // Until now there was nothing to release, and Java could end at once.
+            // Before this point there is nothing to release, so the JVM may exit immediately.
             shutdown.begin();
             try (var lock = acquire(group, election.campaignAsync(value))) {
                 exitCode = hold(line, verb, lock);
@@ -70,7 +70,7 @@ final class CommandUnderLock {
         return ExitCode.OK;
     }
 
-    /// The name of a lock.
+    /// Validates a lock name.
     static String checked(String name) {
         if (name.isEmpty()) {
             throw CommandLineFailure.usage("NAME is empty");
@@ -79,7 +79,7 @@ final class CommandUnderLock {
     }
 
     private String loss() {
-        return "the lock %s is lost, and others may get it".formatted(name);
+        return "lock %s was lost, and another client may acquire it".formatted(name);
     }
 
     private static Map<String, String> variables(HeldLock lock) {
@@ -90,7 +90,7 @@ final class CommandUnderLock {
                 lock.key().toStringUtf8());
     }
 
-    /// Waits for the lock, until it is lost, the user wants to end, or there is no more time.
+    /// Waits until the lock is acquired, the attempt fails, a signal arrives, or `--wait` expires.
     private HeldLock acquire(CommandLineClient group, CompletableFuture<HeldLock> lock) {
         var interruption =
                 shutdown.signal()
@@ -117,7 +117,8 @@ final class CommandUnderLock {
         return CompletableFuture.runAsync(
                 () -> {
                     throw CommandLineFailure.notNow(
-                            "others have had %s for %d ms".formatted(name, most.toMillis()));
+                            "timed out waiting for %s after %d ms"
+                                    .formatted(name, most.toMillis()));
                 },
                 later);
     }

@@ -22,12 +22,13 @@ import java.util.concurrent.Callable;
 @Command(
         name = "elect",
         description = {
-            "Waits until this process leads, and leads until Ctrl-C or until a command ends.",
-            "Of all candidates of an election, one leads at a time. VALUE says something about",
-            "it, such as its address. Without VALUE, the command shows that of the leader.",
-            "Candidates can also use 'etcdctl elect'.",
+            "Campaigns for leadership, and holds it until Ctrl-C or until a" + " command exits.",
+            "One candidate is the leader at a time. VALUE describes this"
+                    + " candidate, for example",
+            "its address. Without VALUE, prints the current leader's value.",
+            "Interoperates with 'etcdctl elect'.",
             "",
-            "A COMMAND runs as with 'balsa lock': see there."
+            "A COMMAND runs as described in 'balsa lock --help'."
         })
 public final class ElectCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -39,7 +40,7 @@ public final class ElectCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "What others read of the leader.")
+            description = "The value to publish while this process is the leader.")
     private @Nullable String value;
 
     @Parameters(
@@ -69,7 +70,8 @@ public final class ElectCommand implements Callable<Integer> {
                     group.recipes()
                             .election(CommandUnderLock.checked(name))
                             .leader()
-                            .orElseThrow(() -> CommandLineFailure.notFound("nobody leads " + name));
+                            .orElseThrow(() ->
+                                    CommandLineFailure.notFound("no leader in election " + name));
             if (options.client().output(OutputFormat.SIMPLE) == OutputFormat.JSON) {
                 var json = Json.object().put("name", name);
                 PrintableBytes.put(json, "key", leader.key());

@@ -13,13 +13,14 @@ import java.util.concurrent.Callable;
 @Command(
         name = "lock",
         description = {
-            "Runs a command while it holds a lock, and exits with the code of the command.",
-            "Of all who want a lock, one has it at a time. They get it in the order in which",
-            "they asked, also those that use 'etcdctl lock'.",
+            "Runs a command while holding a lock, and exits with the" + " command's exit code.",
+            "The lock is exclusive and granted in FIFO order.",
+            "Interoperates with 'etcdctl lock'.",
             "",
-            "The command finds a number in BALSA_FENCING_TOKEN that is higher than that of",
-            "everybody who held the lock before. Let what the lock protects refuse lower numbers.",
-            "If the lock is lost, the command and all that it started are ended.",
+            "The command gets a fencing token in BALSA_FENCING_TOKEN that is"
+                    + " higher than that of",
+            "any previous holder. The protected resource should reject lower" + " tokens.",
+            "If the lock is lost, the command and its descendants are" + " terminated.",
             "Without a command, the lock is held until Ctrl-C."
         })
 public final class LockCommand implements Callable<Integer> {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 
 import java.time.Duration;
 
-/// The options for how to get a lock and how long to keep it.
+/// The options for acquiring and holding a lock.
 final class LockOptions {
     @Option(
             names = "--ttl",
@@ -19,7 +19,8 @@ final class LockOptions {
             converter = DurationConverter.class,
             paramLabel = "DURATION",
             description = {
-                "How long others wait if this process dies, or loses all members",
+                "TTL of the lock's lease: how long others wait if this process"
+                        + " dies or is disconnected",
                 "(default: ${DEFAULT-VALUE})."
             })
     private Duration ttl = Duration.ZERO;
@@ -28,7 +29,7 @@ final class LockOptions {
             names = "--wait",
             converter = DurationConverter.class,
             paramLabel = "DURATION",
-            description = "How long to wait while others hold it (default: for ever).")
+            description = "How long to wait for the lock (default: forever).")
     private @Nullable Duration wait;
 
     @Mixin private ClientCommandOptions client = new ClientCommandOptions();

@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/// The options of all commands that wait for an answer of the group.
+/// The options shared by all commands that send requests to the cluster.
 public final class ClientCommandOptions {
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
             names = {"-o", "--output"},
-            description = "simple and table are for people, json for programs.")
+            description = "Output format: simple, table or json.")
     private @Nullable OutputFormat output;
 
     @Option(
@@ -26,14 +26,14 @@ public final class ClientCommandOptions {
             defaultValue = "10s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",
-            description = "How long the command may take (default: ${DEFAULT-VALUE}).")
+            description = "Timeout of the command (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
     public ConnectionOptions connection() {
         return connection;
     }
 
-    /// The chosen output format, or this one.
+    /// The chosen output format, or the given default.
     public OutputFormat output(OutputFormat unlessTold) {
         return output == null ? unlessTold : output;
     }

@@ -38,12 +38,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Sends the requests of one command. Failures become a [CommandLineFailure] that names the member
-/// and says what to do.
+/// and suggests a fix.
 ///
-/// First it checks that some member answers. Otherwise a user who mistyped a port would wait until
-/// the time is up.
+/// It first checks that some member responds, so that a mistyped port fails immediately instead of
+/// after the timeout.
 public final class CommandLineClient implements AutoCloseable {
-    /// How long members get to say what they know after a call has failed.
+    /// The timeout of the status requests that diagnose a failed call.
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final BalsaClient client;
@@ -63,7 +63,7 @@ public final class CommandLineClient implements AutoCloseable {
                 ProgressBar.to(err));
     }
 
-    /// Initializes much of what the first request needs. Connects to nobody.
+    /// Initializes most of what the first request needs, without opening a connection.
     public static void preload() {
         Thread.startVirtualThread(InetAddress::getLoopbackAddress);
         BalsaClient.of("localhost:1").close();
@@ -73,14 +73,14 @@ public final class CommandLineClient implements AutoCloseable {
         var _ = LoadBalancerRegistry.getDefaultRegistry();
     }
 
-    /// The members to ask, in the given order.
+    /// The endpoints, in the given order.
     public List<Endpoint> endpoints() {
         return endpoints;
     }
 
-    /// Reads keys. A local read needs no group.
+    /// Reads keys. A local read does not require the member to belong to a cluster.
     ///
-    /// @throws CommandLineFailure if there is no answer
+    /// @throws CommandLineFailure if the request fails
     public <T> T read(Consistency consistency, Function<AsyncKeys, CompletableFuture<T>> question) {
         if (consistency == Consistency.LOCAL) {
             awaitAnyone();
@@ -90,28 +90,28 @@ public final class CommandLineClient implements AutoCloseable {
         return ask(() -> ProgressBar.Step.of("reading"), question.apply(client.asyncKeys()));
     }
 
-    /// Asks a group something about keys, or changes them.
+    /// Sends a key-value request.
     ///
     /// @param what the activity for the progress bar, such as `writing`
-    /// @throws CommandLineFailure if there is no answer
+    /// @throws CommandLineFailure if the request fails
     public <T> T keys(String what, Function<AsyncKeys, CompletableFuture<T>> question) {
         awaitGroup();
         return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncKeys()));
     }
 
-    /// Asks a group something about leases, or changes them.
+    /// Sends a lease request.
     ///
     /// @param what the activity for the progress bar, such as `granting`
-    /// @throws CommandLineFailure if there is no answer
+    /// @throws CommandLineFailure if the request fails
     public <T> T leases(String what, Function<AsyncLeases, CompletableFuture<T>> question) {
         awaitGroup();
         return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncLeases()));
     }
 
-    /// Asks a group something about users and roles, or changes them.
+    /// Sends a request about users and roles.
     ///
     /// @param what the activity for the progress bar, such as `changing`
-    /// @throws CommandLineFailure if there is no answer
+    /// @throws CommandLineFailure if the request fails
     public <T> T users(String what, Function<AsyncUsers, CompletableFuture<T>> question) {
         awaitGroup();
         return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncUsers()));
@@ -119,16 +119,16 @@ public final class CommandLineClient implements AutoCloseable {
 
     /// Locks and elections.
     ///
-    /// @throws CommandLineFailure if no member answers
+    /// @throws CommandLineFailure if no member responds
     public Recipes recipes() {
         awaitGroup();
         return client.recipes();
     }
 
-    /// Changes the group.
+    /// Sends an admin request.
     ///
-    /// @param what the activity for the progress bar, such as `handing over`
-    /// @throws CommandLineFailure if there is no answer
+    /// @param what the activity for the progress bar, such as `promoting`
+    /// @throws CommandLineFailure if the request fails
     public <T> T admin(String what, Function<AsyncAdmin, CompletableFuture<T>> question) {
         awaitGroup();
         return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncAdmin()));
@@ -141,8 +141,8 @@ public final class CommandLineClient implements AutoCloseable {
 
     /// Watches keys.
     ///
-    /// @param listener says whether it wants to see more
-    /// @throws CommandLineFailure if the watch cannot go on
+    /// @param listener returns whether to keep watching
+    /// @throws CommandLineFailure if the watch fails
     public void watch(WatchQuery query, Predicate<KeyChanges> listener)
             throws InterruptedException {
         var enough = new CompletableFuture<Void>();
@@ -158,7 +158,7 @@ public final class CommandLineClient implements AutoCloseable {
         }
     }
 
-    /// Waits for something that goes on until it fails or somebody ends it.
+    /// Waits for an open-ended operation to finish.
     ///
     /// @throws CommandLineFailure if it fails
     public void awaitEnd(CompletableFuture<?> end) throws InterruptedException {
@@ -169,9 +169,9 @@ public final class CommandLineClient implements AutoCloseable {
         }
     }
 
-    /// Waits for an answer, and shows the progress.
+    /// Waits for a response and shows progress.
     ///
-    /// @throws CommandLineFailure if there is none
+    /// @throws CommandLineFailure if the request fails
     public <T> T ask(Supplier<ProgressBar.Step> step, CompletableFuture<T> answer) {
         try {
             return waiting.await(answer, step);
@@ -185,12 +185,12 @@ public final class CommandLineClient implements AutoCloseable {
             case CommandLineFailure known -> known;
             case CallFailure known -> explain(known);
             case null, default ->
-                    CommandLineFailure.failed("a bug: " + failure.getCause(), failure);
+                    CommandLineFailure.failed("internal error: " + failure.getCause(), failure);
         };
     }
 
-    /// A member that waits for a leader cannot report that before the call's time is up. So after a
-    /// timeout, the members are asked what they know.
+    /// A member that is waiting for a leader cannot report that before the call times out. So after
+    /// a timeout, this queries the status of all members.
     private CommandLineFailure explain(CallFailure failure) {
         var explained = FailureAdvice.explain(failure);
         if (failure.reason() != FailureReason.TIMED_OUT) {
@@ -217,30 +217,28 @@ public final class CommandLineClient implements AutoCloseable {
                 .exceptionally(_ -> Optional.empty());
     }
 
-    /// Waits until any member answers.
+    /// Waits until any member responds.
     ///
     /// @throws CommandLineFailure if none does
     public void awaitAnyone() {
-        ask(() -> ProgressBar.Step.of("looking for members"), first(_ -> true));
+        ask(() -> ProgressBar.Step.of("connecting"), first(_ -> true));
     }
 
-    /// Waits until a member of a group answers, and returns it.
+    /// Waits until a member that belongs to a cluster responds, and returns it.
     ///
     /// @throws CommandLineFailure if none does
     public Endpoint awaitGroup() {
-        return ask(
-                () -> ProgressBar.Step.of("looking for members"),
-                first(status -> !isOutside(status)));
+        return ask(() -> ProgressBar.Step.of("connecting"), first(status -> !isOutside(status)));
     }
 
-    /// Does a member belong to no group, and know of none that takes it in?
+    /// Whether a member neither belongs to a cluster nor is joining one.
     public static boolean isOutside(MemberStatus status) {
         return !status.hasLeader()
                 && (status.getRole() == Role.ROLE_NOT_A_MEMBER
                         || status.getRole() == Role.ROLE_REMOVED);
     }
 
-    /// Completes with the first member whose status is wanted.
+    /// Completes with the first member whose status matches.
     private CompletableFuture<Endpoint> first(Predicate<MemberStatus> isWanted) {
         var first = new CompletableFuture<Endpoint>();
         var silent = new ArrayList<String>();
@@ -277,7 +275,7 @@ public final class CommandLineClient implements AutoCloseable {
         return endpoints.size() > 1 ? failure : failure.at(endpoints.getFirst().toString());
     }
 
-    /// Why a member does not answer, without its name.
+    /// Why a member did not respond, without the endpoint prefix.
     public static String reason(Endpoint endpoint, Throwable thrown) {
         var words = words(thrown);
         var name = endpoint + ": ";

@@ -17,12 +17,12 @@ import picocli.CommandLine.TypeConversionException;
 import java.time.Duration;
 import java.util.List;
 
-/// The options for which members to ask and how to connect to them.
+/// The options that select the endpoints and how to connect to them.
 public final class ConnectionOptions {
     /// Where the members of `balsa demo` listen.
     private static final String DEFAULT = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
 
-    /// The number of members that get a chance within the time of a call.
+    /// The number of attempts that fit into the timeout of a call.
     private static final int TRIES = 3;
 
     private static final Duration ATTEMPT_MAX = Duration.ofSeconds(3);
@@ -33,7 +33,9 @@ public final class ConnectionOptions {
             defaultValue = DEFAULT,
             converter = ConnectionOptions.Converter.class,
             paramLabel = "HOST:PORT",
-            description = "Members to ask, preferably all of them (default: those of the demo).")
+            description =
+                    "Client addresses of the members, preferably all (default: those"
+                            + " of 'balsa demo').")
     private List<Endpoint> endpoints = List.of();
 
     @Mixin private SecurityOptions security = new SecurityOptions();
@@ -43,9 +45,9 @@ public final class ConnectionOptions {
         return endpoints;
     }
 
-    /// The options of a client for these members.
+    /// The client options for these endpoints.
     ///
-    /// @param timeout the time for a call, with all its attempts
+    /// @param timeout the timeout of a call, including all retries
     ClientOptions clientOptions(Duration timeout) {
         var share = Duration.ofNanos(timeout.toNanos() / TRIES);
         return new ClientOptions(
@@ -60,12 +62,12 @@ public final class ConnectionOptions {
                 _ -> {});
     }
 
-    /// The user who asks, or null.
+    /// The user's credentials, or null.
     public @Nullable Login login() {
         return security.login();
     }
 
-    /// How connections to them are protected.
+    /// The transport security settings.
     ///
     /// @throws CommandLineFailure if a file cannot be used; the message says why
     public ConnectionSecurity security() {

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Says what to do after a call has failed.
+/// Maps a failed call to an exit code and a hint for the user.
 public final class FailureAdvice {
-    private static final String LOOK = "'balsa cluster status' shows who is there.";
+    private static final String LOOK = "Check the members with 'balsa cluster status'.";
 
     private FailureAdvice() {}
 
@@ -29,7 +29,7 @@ public final class FailureAdvice {
         return CommandLineFailure.of(exitCode(failure), "" + failure.getMessage(), story, failure);
     }
 
-    /// The failure of a call that timed out because these members know no leader.
+    /// The failure of a call that timed out because these members have no leader.
     static CommandLineFailure leaderless(CallFailure failure, String members) {
         var story =
                 new CommandLineFailure.Story(
@@ -41,18 +41,21 @@ public final class FailureAdvice {
         return CommandLineFailure.of(exitCode(failure), message, story, failure);
     }
 
-    /// The failure if no member answered.
+    /// The failure when no member responded.
     ///
-    /// @param words the reason for each member
+    /// @param reasons the reason for each member
     public static CommandLineFailure nobody(List<String> words) {
-        return CommandLineFailure.unreachable("no member answered. " + String.join("; ", words))
-                .remedy("Are they running? 'balsa demo' starts three; --endpoints names others.");
+        return CommandLineFailure.unreachable("no member responded. " + String.join("; ", words))
+                .remedy(
+                        "Are they running? Start three with 'balsa demo', or select"
+                                + " others with --endpoints.");
     }
 
-    /// Nobody who answered belongs to a group, so that waiting does not help.
+    /// The failure when none of the members that responded belongs to a cluster, so waiting would
+    /// not help.
     ///
-    /// @param outside who answered
-    /// @param silent why others did not
+    /// @param outside the members that responded
+    /// @param silent why the others did not
     static CommandLineFailure noGroup(Map<Endpoint, Role> outside, List<String> silent) {
         var words =
                 Stream.concat(
@@ -62,7 +65,7 @@ public final class FailureAdvice {
                         .filter(member -> member.getValue() == Role.ROLE_NOT_A_MEMBER)
                         .findFirst()
                         .map(member -> foundOrJoin(member.getKey()))
-                        .orElse("--endpoints names members of the group.");
+                        .orElse("Pass members of the cluster in --endpoints.");
         var code = FailureReason.NOT_A_MEMBER.name().toLowerCase(Locale.ROOT);
         var member = outside.keySet().iterator().next().toString();
         return CommandLineFailure.of(
@@ -82,8 +85,8 @@ public final class FailureAdvice {
 
     private static String outside(Map.Entry<Endpoint, Role> member) {
         return member.getValue() == Role.ROLE_REMOVED
-                ? "%s was removed from its group".formatted(member.getKey())
-                : "%s belongs to no group".formatted(member.getKey());
+                ? "%s was removed from its cluster".formatted(member.getKey())
+                : "%s does not belong to a cluster".formatted(member.getKey());
     }
 
     private static int exitCode(CallFailure failure) {
@@ -98,7 +101,7 @@ public final class FailureAdvice {
                 : ExitCode.FAILED;
     }
 
-    /// After a timeout, the last answer of a member is more useful.
+    /// After a timeout, the last error from a member gives the more useful hint.
     private static String remedy(CallFailure failure) {
         return failure.reason() == FailureReason.TIMED_OUT
                         && failure.getCause() instanceof CallFailure told
@@ -109,28 +112,29 @@ public final class FailureAdvice {
 
     private static String remedy(FailureReason reason) {
         return switch (reason) {
-            case UNREACHABLE -> "Is it running, and is that its port for clients? " + LOOK;
+            case UNREACHABLE -> "Is it running, and is that its client port? " + LOOK;
             case NO_LEADER ->
-                    "More than half of the voters must be up and reach each other. " + LOOK;
+                    "A majority of the voters must be up and able to reach each"
+                            + " other. "
+                            + LOOK;
             case NOT_LEADER -> "Add the leader to --endpoints. " + LOOK;
             case NOT_A_MEMBER ->
-                    "--endpoints names members of the group; 'balsa cluster init' founds one.";
-            case OVERLOADED, STOPPED -> "Try again in a moment.";
-            case TIMED_OUT -> LOOK + " --timeout gives it longer.";
-            case DISK_FULL -> "Make room on the disk of that member.";
+                    "Pass members of the cluster in --endpoints, or bootstrap one"
+                            + " with 'balsa cluster init'.";
+            case OVERLOADED, STOPPED -> "Retry shortly.";
+            case TIMED_OUT -> LOOK + " Raise --timeout to wait longer.";
+            case DISK_FULL -> "Free disk space on that member.";
             case STORE_FULL -> "Delete keys, or raise limits.store_bytes_max on all members.";
-            case UNAUTHENTICATED ->
-                    "--user names a user, --admin-token-file a file with the admin token, --cert a"
-                            + " certificate.";
-            case LOGIN_EXPIRED -> "Try again.";
-            case PERMISSION_DENIED -> "'balsa auth role' shows and changes what a role may do.";
+            case UNAUTHENTICATED -> "Authenticate with --user, --admin-token-file or --cert.";
+            case LOGIN_EXPIRED -> "Retry.";
+            case PERMISSION_DENIED -> "'balsa role' shows and changes the permissions of a role.";
             case UNKNOWN_MEMBER -> "'balsa cluster status' lists the members.";
-            case ALREADY_INITIALIZED -> "'balsa cluster status' shows its group.";
-            case SESSION_LOST -> "Try again.";
+            case ALREADY_INITIALIZED -> "'balsa cluster status' shows its cluster.";
+            case SESSION_LOST -> "Retry.";
             case NOT_FOUND -> "'balsa lease list' shows the leases.";
-            case COMPACTED -> "'balsa get' shows what is there now.";
+            case COMPACTED -> "'balsa get' shows the current value.";
             case UNSUPPORTED, INTERNAL ->
-                    "Is that a Balsa member's port for clients? Its log says more.";
+                    "Is that the client port of a Balsa member? See its log for" + " details.";
             case INVALID, TOO_LARGE, CHANGE_REJECTED, CLOSED -> "";
         };
     }

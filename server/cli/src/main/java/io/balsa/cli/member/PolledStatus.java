@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.cli.terminal.Json;
 
-/// The answer of a member to `GET /status`.
+/// A member's response to `GET /status`.
 ///
 /// @param role such as `Leader`
 public record PolledStatus(long id, String role, long term) {
-    /// Reads the answer.
+    /// Parses the response.
     ///
     /// @throws JsonProcessingException if the text is not JSON
     /// @throws IllegalArgumentException if a field is missing
@@ -28,7 +28,7 @@ public record PolledStatus(long id, String role, long term) {
     private static JsonNode field(JsonNode json, String name) {
         var field = json.get(name);
         if (field == null) {
-            throw new IllegalArgumentException("no field \"%s\" in its state".formatted(name));
+            throw new IllegalArgumentException("no field \"%s\" in its status".formatted(name));
         }
         return field;
     }

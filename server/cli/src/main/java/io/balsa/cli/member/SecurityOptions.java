@@ -22,23 +22,25 @@ public final class SecurityOptions {
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
-            description =
-                    "Use TLS, and trust members with a certificate signed by these authorities.")
+            description = "Use TLS, and verify the members' certificates with this CA" + " bundle.")
     private @Nullable Path authorities;
 
     @Option(
             names = "--cert",
             paramLabel = "FILE",
-            description = "Certificate to show to members; needs --key and --cacert.")
+            description = "TLS client certificate; requires --key and --cacert.")
     private @Nullable Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Its private key.")
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Private key of the client certificate.")
     private @Nullable Path key;
 
     @Option(
             names = "--admin-token-file",
             paramLabel = "FILE",
-            description = "The file with the admin token, for changes of the cluster.")
+            description = "File with the admin token, for cluster administration.")
     private @Nullable Path token;
 
     @Option(
@@ -46,8 +48,8 @@ public final class SecurityOptions {
             paramLabel = "NAME[:PASSWORD]",
             defaultValue = "${env:BALSA_USER}",
             description = {
-                "The user who asks, if members ask for permissions.",
-                "The password can also be in BALSA_PASSWORD; otherwise it is asked for."
+                "User to authenticate as, if authentication is enabled.",
+                "Without PASSWORD, uses BALSA_PASSWORD or prompts for it."
             })
     private @Nullable String user;
 
@@ -56,7 +58,7 @@ public final class SecurityOptions {
         return login(user);
     }
 
-    /// Reads `NAME[:PASSWORD]`, and asks for a password that is missing.
+    /// Parses `NAME[:PASSWORD]`, and prompts for a missing password.
     ///
     /// @return null if there is no user
     public static @Nullable Login login(@Nullable String user) {
@@ -72,7 +74,7 @@ public final class SecurityOptions {
         if (colon >= 0) {
             return new Login(name, user.substring(colon + 1));
         }
-        return new Login(name, known == null ? PasswordPrompt.read("Password of " + name) : known);
+        return new Login(name, known == null ? PasswordPrompt.read("Password for " + name) : known);
     }
 
     /// @throws CommandLineFailure if a file cannot be used; the message says why
@@ -80,18 +82,18 @@ public final class SecurityOptions {
         return security(authorities, certificate, key);
     }
 
-    /// How connections are protected with these files: not at all without authorities.
+    /// The transport security for these files; plaintext if there is no CA bundle.
     ///
     /// @throws CommandLineFailure if a file cannot be used; the message says why
     public static ConnectionSecurity security(
             @Nullable Path authorities, @Nullable Path certificate, @Nullable Path key) {
         if ((certificate == null) != (key == null)) {
-            throw CommandLineFailure.usage("--cert and --key belong together: give both, or none");
+            throw CommandLineFailure.usage("--cert and --key must be given together");
         }
         if (authorities == null) {
             if (certificate != null) {
                 throw CommandLineFailure.usage(
-                        "--cert needs --cacert, the authorities of the members");
+                        "--cert needs --cacert, the CA bundle for the members'" + " certificates");
             }
             return new ConnectionSecurity.Plaintext();
         }
@@ -115,7 +117,7 @@ public final class SecurityOptions {
             return new AdminToken(Files.readString(token).strip());
         } catch (IOException | IllegalArgumentException broken) {
             throw CommandLineFailure.usage(
-                    "--admin-token-file: no token can be read from %s (%s)"
+                    "--admin-token-file: cannot read a token from %s (%s)"
                             .formatted(token, broken.getMessage()));
         }
     }

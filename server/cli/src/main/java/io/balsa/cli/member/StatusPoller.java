@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// Asks all members for their status at the same time.
+/// Polls the status of all members concurrently.
 public final class StatusPoller implements AutoCloseable {
     private static final int OK = 200;
 
     private final Duration patience;
     private final HttpClient http;
 
-    /// @param patience how long to wait for a member
+    /// @param timeout how long to wait for a member
     public StatusPoller(Duration patience) {
         this.patience = patience;
         this.http = HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(patience).build();
@@ -57,7 +57,7 @@ public final class StatusPoller implements AutoCloseable {
 
     private static Report read(HttpResponse<String> answer) {
         if (answer.statusCode() != OK) {
-            return new Report.Unknown("answered with status %d".formatted(answer.statusCode()));
+            return new Report.Unknown("responded with status %d".formatted(answer.statusCode()));
         }
         try {
             return new Report.Known(PolledStatus.parse(answer.body()));
@@ -72,7 +72,7 @@ public final class StatusPoller implements AutoCloseable {
                         ? failure.getCause()
                         : failure;
         return switch (cause) {
-            case HttpTimeoutException _ -> "no answer";
+            case HttpTimeoutException _ -> "timed out";
             case ConnectException _ -> "connection refused";
             default -> requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
         };

@@ -21,12 +21,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// All changes of a cluster, one revision after the other. It continues where it was after a member
-/// has failed.
+/// The changes of a cluster, revision by revision. Resumes where it left off after a member fails.
 ///
 /// Confined to one thread.
 final class ChangeFeed {
-    /// The responses that the server may send ahead.
+    /// The flow control window, in responses.
     private static final int AHEAD = 4;
 
     private final EtcdConnection source;
@@ -42,7 +41,7 @@ final class ChangeFeed {
 
     /// Returns the changes of the next revision, or an empty list if there are none within `time`.
     ///
-    /// @throws CommandLineFailure if the changes are compacted, or the server refuses the watch
+    /// @throws CommandLineFailure if the changes are compacted, or the server rejects the watch
     List<Event> poll(Duration time) throws InterruptedException {
         if (revisions.isEmpty()) {
             if (stream == null) {
@@ -71,12 +70,13 @@ final class ChangeFeed {
         var response = message.response;
         if (response.getCompactRevision() > 0) {
             throw CommandLineFailure.failed(
-                    ("etcd has compacted its revisions before %d, and revision %d is the next one"
-                                    + " to copy: begin anew with a new snapshot")
+                    ("etcd has compacted its revisions before %d, and revision %d is"
+                                    + " the next one to copy: start over from a new snapshot")
                             .formatted(response.getCompactRevision(), next));
         }
         if (response.getCanceled()) {
-            throw CommandLineFailure.failed("etcd ended the watch: " + response.getCancelReason());
+            throw CommandLineFailure.failed(
+                    "etcd cancelled the watch: " + response.getCancelReason());
         }
         var changes = new ArrayList<Event>();
         for (var event : response.getEventsList()) {

@@ -20,15 +20,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The leases of etcd in the new cluster. Their owners renew them in etcd, so they are renewed here
-/// in the new cluster until the owners change to it.
+/// The copies of etcd's leases in the new cluster. Their owners renew them only in etcd, so this
+/// class renews the copies until the owners switch over.
 ///
 /// Confined to one thread.
 final class CopiedLeases {
-    /// A lease is renewed when this part of its time has passed.
+    /// A lease is renewed after this fraction of its TTL.
     private static final double PART = 0.25;
 
-    /// The time of a lease that has ended in etcd, until the deletion of its keys is copied.
+    /// The TTL for the copy of a lease that has already expired in etcd. It lasts until the
+    /// deletion of its keys is copied.
     private static final long ENDED_SECONDS = 3_600;
 
     private static final long SECONDS_WITHOUT_ANSWER = 10;
@@ -37,10 +38,10 @@ final class CopiedLeases {
     private final EtcdConnection target;
     private final Map<Long, Copy> copies = new HashMap<>();
 
-    /// @param seconds the time that it has after each renewal
+    /// @param seconds the granted TTL
     /// @param renewAt when to renew it, in nanoseconds
     private record Copy(long seconds, long renewAt) {
-        /// @param left the seconds that it has now. They can be many more than after a renewal
+        /// @param left the remaining seconds, which can be far more than the granted TTL
         static Copy of(long seconds, long left) {
             var wait = left - (1 - PART) * seconds;
             return new Copy(seconds, System.nanoTime() + (long) (Math.max(0, wait) * 1e9));
@@ -52,7 +53,7 @@ final class CopiedLeases {
         this.target = target;
     }
 
-    /// Finds the leases that the new cluster has.
+    /// Loads the leases of the new cluster.
     void read() {
         for (var id : ids(target)) {
             var found = timeToLive(target, id);
@@ -60,7 +61,7 @@ final class CopiedLeases {
         }
     }
 
-    /// Grants a lease in the new cluster, unless that has happened.
+    /// Grants a lease in the new cluster, unless it exists already.
     void copy(long id) {
         if (id == 0 || copies.containsKey(id)) {
             return;
@@ -74,7 +75,7 @@ final class CopiedLeases {
         copies.put(id, Copy.of(seconds, seconds));
     }
 
-    /// Renews the leases for which it is time.
+    /// Renews the leases that are due.
     void renew() {
         var now = System.nanoTime();
         renew(
@@ -101,11 +102,11 @@ final class CopiedLeases {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException _) {
-            target.leave(); // The next member is asked next time.
+            target.leave(); // The next attempt uses the next member.
         }
     }
 
-    /// Makes the leases the same as in etcd, where no key uses them.
+    /// Synchronizes the remaining leases, which no key uses, with etcd.
     void finish() {
         var wanted = ids(source);
         wanted.forEach(this::copy);

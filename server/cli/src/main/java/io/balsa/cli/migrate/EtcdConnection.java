@@ -31,23 +31,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// A connection to a cluster with etcd's API: etcd, or Balsa. If a member fails, it asks the next
-/// one.
+/// A connection to a cluster with etcd's API: etcd, or Balsa. Fails over to the next endpoint.
 ///
 /// Confined to one thread.
 final class EtcdConnection implements AutoCloseable {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    /// How long one member may take to answer.
+    /// The timeout of one attempt.
     private static final Duration CALL_TIME = Duration.ofSeconds(10);
 
-    /// How long a call is repeated before the cluster counts as lost.
+    /// How long a call is retried before the cluster counts as unavailable.
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final long PAUSE_MILLIS = 100;
 
-    /// Failures that may go away, at another member or a little later.
+    /// Transient failures: a retry may succeed, on another member or later.
     private static final Set<Status.Code> PASSING =
             Set.of(
                     Status.Code.UNAVAILABLE,
@@ -64,7 +63,7 @@ final class EtcdConnection implements AutoCloseable {
     private @Nullable ManagedChannel channel;
     private @Nullable Channel authenticated;
 
-    /// @param name what messages call the cluster
+    /// @param name the cluster's name in messages
     EtcdConnection(
             String name,
             List<Endpoint> endpoints,
@@ -77,9 +76,9 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     /// Makes a call with a stub, such as `call(KVGrpc::newBlockingStub, stub -> stub.range(…))`.
-    /// Repeats it after failures that pass, so it must do no harm twice.
+    /// Retries after transient failures, so the request must be idempotent.
     ///
-    /// @throws CommandLineFailure if it is refused, or nobody answers for a minute
+    /// @throws CommandLineFailure if it is rejected, or no member responds for a minute
     <S extends AbstractBlockingStub<S>, T> T call(
             Function<Channel, S> stub, Function<S, T> request) {
         return repeat(() -> {
@@ -89,7 +88,7 @@ final class EtcdConnection implements AutoCloseable {
         });
     }
 
-    /// Asks one member after the other until one answers.
+    /// Tries the members in turn until one responds.
     private <T> T repeat(Supplier<T> attempt) {
         var end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -105,7 +104,7 @@ final class EtcdConnection implements AutoCloseable {
         }
     }
 
-    /// The status of the present member.
+    /// The status of the current member.
     StatusResponse status() {
         return call(
                 MaintenanceGrpc::newBlockingStub,
@@ -123,9 +122,9 @@ final class EtcdConnection implements AutoCloseable {
         return call(KVGrpc::newBlockingStub, keys -> keys.range(nothing)).getHeader().getRevision();
     }
 
-    /// The channel to the present member, or to the next one that lets the user log in.
+    /// The channel to the current member, or to the next one at which the login succeeds.
     ///
-    /// @throws CommandLineFailure if it is refused, or nobody answers for a minute
+    /// @throws CommandLineFailure if the login is rejected, or no member responds for a minute
     Channel channel() {
         return repeat(this::connect);
     }
@@ -138,7 +137,7 @@ final class EtcdConnection implements AutoCloseable {
         return authenticated;
     }
 
-    /// Leaves the present member. The next call goes to another one.
+    /// Disconnects from the current member. The next call goes to another one.
     void leave() {
         close();
         turn++;

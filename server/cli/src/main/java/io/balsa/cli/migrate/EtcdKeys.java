@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 /// Keys with a meaning in etcd's requests.
 final class EtcdKeys {
-    /// The smallest key. As the end of a range it means that there is none.
+    /// The smallest key. As a range end, it means unbounded.
     static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
 
     private EtcdKeys() {}

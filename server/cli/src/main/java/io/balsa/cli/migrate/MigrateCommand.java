@@ -21,10 +21,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "migrate",
         description = {
-            "Copies what a running etcd writes, until its clients change to Balsa.",
-            "Begin with a snapshot of etcd (balsa snapshot restore --skip-revisions 0).",
-            "Then run this, and once more with --switch when the clients should change.",
-            "All revisions keep their numbers, so nobody else may write to Balsa until then."
+            "Replicates writes from a running etcd until its clients switch" + " to Balsa.",
+            "Start from a snapshot of etcd (balsa snapshot restore" + " --skip-revisions 0).",
+            "Then run this command, and run it again with --switch to cut" + " over.",
+            "Revision numbers are preserved, so nothing else may write to" + " Balsa until then."
         })
 public final class MigrateCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -37,35 +37,39 @@ public final class MigrateCommand implements Callable<Integer> {
             split = ",",
             converter = ConnectionOptions.Converter.class,
             paramLabel = "HOST:PORT",
-            description = "Members of etcd, preferably all of them.")
+            description = "Client addresses of the etcd members, preferably all.")
     private List<Endpoint> from = List.of();
 
     @Option(
             names = "--from-cacert",
             paramLabel = "FILE",
-            description = "Use TLS for etcd, and trust members that these authorities signed.")
+            description = "Use TLS for etcd, and verify its certificates with this CA" + " bundle.")
     private @Nullable Path authorities;
 
     @Option(
             names = "--from-cert",
             paramLabel = "FILE",
-            description = "Certificate to show to etcd; needs --from-key.")
+            description = "TLS client certificate for etcd; requires --from-key.")
     private @Nullable Path certificate;
 
-    @Option(names = "--from-key", paramLabel = "FILE", description = "Its private key.")
+    @Option(
+            names = "--from-key",
+            paramLabel = "FILE",
+            description = "Private key of that certificate.")
     private @Nullable Path key;
 
     @Option(
             names = "--from-user",
             paramLabel = "NAME[:PASSWORD]",
-            description = "A user of etcd with the role root, if etcd asks for users.")
+            description = "An etcd user with the role root, if authentication is enabled.")
     private @Nullable String user;
 
     @Option(
             names = "--switch",
             description = {
-                "When Balsa has everything, let etcd refuse puts, copy the rest, and end.",
-                "Clients cannot write for about a second, and until they use Balsa."
+                "Once Balsa has caught up, make etcd reject puts, copy the rest," + " and exit.",
+                "Writes are unavailable for about a second, plus the time clients"
+                        + " take to switch."
             })
     private boolean isSwitch;
 

@@ -11,11 +11,11 @@ import io.balsa.wire.etcd.MaintenanceGrpc;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Copies what etcd writes to a new cluster that began with a snapshot of etcd, revision by
-/// revision, until clients change to the new one.
+/// Replicates etcd's writes, revision by revision, to a new cluster that was restored from an etcd
+/// snapshot, until clients switch over.
 ///
-/// The revision of the new cluster says how far it is, so a migration can be interrupted and
-/// continued.
+/// The new cluster's revision is the only progress marker, so a migration can be interrupted and
+/// resumed.
 final class Migration {
     private static final Duration SILENCE = Duration.ofMillis(100);
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(5);
@@ -26,7 +26,7 @@ final class Migration {
     private final CopiedLeases leases;
     private final Consumer<String> report;
 
-    /// @param report takes the lines for the user
+    /// @param report receives progress messages
     Migration(EtcdConnection etcd, EtcdConnection balsa, Consumer<String> report) {
         this.etcd = etcd;
         this.balsa = balsa;
@@ -35,9 +35,9 @@ final class Migration {
         this.report = report;
     }
 
-    /// Compares the clusters, and says what will not be copied.
+    /// Compares the clusters, and reports what will not be copied.
     ///
-    /// @throws CommandLineFailure if the new cluster did not begin with a snapshot of etcd
+    /// @throws CommandLineFailure if the new cluster was not restored from a snapshot of etcd
     void check() {
         var version = etcd.status().getVersion();
         var there = etcd.revision();
@@ -45,18 +45,19 @@ final class Migration {
         report.accept("etcd %s is at revision %d, Balsa at %d".formatted(version, there, here));
         if (here > there || (here == 1 && there > 1) || differ(here)) {
             throw CommandLineFailure.failed(
-                    "Balsa does not have what etcd had at revision %d. Begin with a snapshot of"
+                    ("Balsa's data differs from etcd's at revision %d. Start from a"
+                                            + " snapshot of")
                                     .formatted(here)
                             + " etcd: `etcdctl snapshot save`, then `balsa snapshot restore"
                             + " --skip-revisions 0` for each member");
         }
         report.accept(
-                "not copied: members and their settings, alarms, and changes of users and roles"
-                        + " since the snapshot");
+                "not copied: members and their settings, alarms, and changes to"
+                        + " users and roles since the snapshot");
     }
 
-    /// Do the clusters differ at a revision? They count as equal if their history begins at
-    /// different revisions, because then nobody can tell.
+    /// Whether the clusters differ at a revision. If they were compacted at different revisions,
+    /// their hashes are not comparable, and they count as equal.
     private boolean differ(long revision) {
         var there = hash(etcd, revision);
         var here = hash(balsa, revision);
@@ -70,7 +71,7 @@ final class Migration {
     }
 
     /// Copies changes until the thread is interrupted, or, if `isSwitch`, until Balsa has them all
-    /// and etcd refuses further ones.
+    /// and etcd rejects further ones.
     void run(boolean isSwitch) throws InterruptedException {
         leases.read();
         var done = balsa.revision();
@@ -91,7 +92,7 @@ final class Migration {
                 }
             } else if (etcd.revision() == done) {
                 if (!isLevel) {
-                    report.accept("Balsa has everything up to revision %d".formatted(done));
+                    report.accept("Balsa has caught up to revision %d".formatted(done));
                     isLevel = true;
                 }
                 if (isSwitch && switchStart != 0) {
@@ -106,7 +107,7 @@ final class Migration {
         }
     }
 
-    /// Makes etcd refuse puts, as if its disk were full.
+    /// Raises the NOSPACE alarm, so that etcd rejects puts.
     private void refusePuts() {
         var member = etcd.status().getHeader().getMemberId();
         var alarm =
@@ -116,20 +117,20 @@ final class Migration {
                         .setAlarm(AlarmType.NOSPACE)
                         .build();
         etcd.call(MaintenanceGrpc::newBlockingStub, stub -> stub.alarm(alarm));
-        report.accept(
-                "etcd refuses puts from now on (`etcdctl alarm disarm` takes that back, if you want"
-                        + " to stay)");
+        report.accept("etcd now rejects puts (to roll back, run `etcdctl alarm disarm`)");
     }
 
     private void finish(long revision, long start) {
         leases.finish();
         if (differ(revision)) {
             throw CommandLineFailure.failed(
-                    "Balsa and etcd differ at revision %d. Stay with etcd: `etcdctl alarm disarm`"
+                    ("Balsa and etcd differ at revision %d. Keep using etcd: `etcdctl"
+                                    + " alarm disarm`")
                             .formatted(revision));
         }
         report.accept(
-                "Balsa has all of etcd, %d leases included, after %d ms. Let the clients use it now"
+                ("Balsa has all of etcd's data, including %d leases, after %d ms."
+                                + " Switch the clients over now")
                         .formatted(
                                 leases.count(),
                                 Duration.ofNanos(System.nanoTime() - start).toMillis()));

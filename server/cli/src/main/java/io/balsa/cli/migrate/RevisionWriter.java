@@ -23,10 +23,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 
-/// Writes the revisions of etcd to the new cluster, each as one revision with the same number. Each
-/// request can be repeated: it changes nothing the second time.
+/// Writes each etcd revision to the new cluster as one revision with the same number. Every request
+/// is idempotent.
 final class RevisionWriter {
-    /// The usual limit for operations in a transaction.
+    /// The default limit for operations in a transaction.
     private static final int OPERATIONS_MAX = 128;
 
     private static final Comparator<ByteString> ORDER =
@@ -40,15 +40,16 @@ final class RevisionWriter {
 
     /// Writes the changes of a revision.
     ///
-    /// @throws CommandLineFailure if it got another number, because somebody else writes, too
+    /// @throws CommandLineFailure if it got a different revision number, because another client is
+    ///   writing
     void write(List<Event> changes) {
         var wanted = changes.getFirst().getKv().getModRevision();
         var got = changes.size() <= OPERATIONS_MAX ? inTransaction(changes) : many(changes);
         if (got != wanted) {
             throw CommandLineFailure.failed(
-                    ("revision %d of etcd became revision %d: somebody else has written to the new"
-                                    + " cluster. Begin anew with a new snapshot, and keep clients"
-                                    + " away until the end")
+                    ("revision %d of etcd became revision %d: another client has"
+                                    + " written to the new cluster. Start over from a new snapshot, and"
+                                    + " keep clients away until the migration is complete")
                             .formatted(wanted, got));
         }
     }
@@ -91,7 +92,7 @@ final class RevisionWriter {
                         .build();
     }
 
-    /// So many changes at once are mostly deletions: of a range, or of the keys of a lease.
+    /// Revisions this large are usually deletions: of a range, or of the keys of a lease.
     private long many(List<Event> changes) {
         if (changes.stream().allMatch(change -> change.getType() == EventType.DELETE)) {
             var keys =

@@ -1,4 +1,4 @@
-/// Moving from a running etcd.
+/// Live migration from etcd.
 ///
 /// Start with [MigrateCommand].
 @NullMarked

@@ -17,8 +17,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "etcd",
         description = {
-            "Runs one member, configured as etcd is: with its flags, its variables (ETCD_…)",
-            "or its configuration file (--config-file). Flags that cannot be followed are refused."
+            "Runs one member with etcd's configuration: its flags,"
+                    + " environment variables (ETCD_…)",
+            "or configuration file (--config-file). Unsupported flags are" + " rejected."
         })
 public final class EtcdCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -35,7 +36,7 @@ public final class EtcdCommand implements Callable<Integer> {
         return member.run(() -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
             settings.notes().forEach(log::info);
-            // Programs that start etcd wait for these words.
+            // Tools that launch etcd wait for this exact line.
             log.info("ready to serve client requests");
         });
     }

@@ -16,8 +16,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/// What etcd is told by its command line, its environment and its configuration file, by the names
-/// of its flags.
+/// etcd's settings from its command line, environment and configuration file, keyed by flag name.
 final class EtcdFlags {
     private static final String VARIABLE_PREFIX = "ETCD_";
     private static final String FILE = "config-file";
@@ -41,8 +40,8 @@ final class EtcdFlags {
 
     private final Map<String, String> values = new TreeMap<>();
 
-    /// Reads the command line and the environment. As in etcd, a configuration file takes the place
-    /// of both.
+    /// Reads the command line and the environment. As in etcd, a configuration file overrides both
+    /// entirely.
     static EtcdFlags of(List<String> arguments, Map<String, String> environment) {
         var flags = new EtcdFlags();
         environment.forEach((name, value) -> {
@@ -66,7 +65,7 @@ final class EtcdFlags {
             var flag = argument.replaceFirst("^--?", "");
             if (flag.equals(argument) || flag.isEmpty()) {
                 throw CommandLineFailure.usage(
-                        "'%s' is no flag: etcd's flags begin with --".formatted(argument));
+                        "'%s' is not a flag: etcd's flags start with --".formatted(argument));
             }
             var equals = flag.indexOf('=');
             if (equals >= 0) {
@@ -83,7 +82,7 @@ final class EtcdFlags {
         }
     }
 
-    /// A flag is never the value of the one before it, which may be a switch that is unknown here.
+    /// A flag is never the value of the preceding one, which may be an unknown boolean flag.
     private static boolean isFlag(String argument) {
         return argument.matches("(?s)--?[a-zA-Z].*");
     }
@@ -100,7 +99,7 @@ final class EtcdFlags {
             }
         } catch (IOException failure) {
             throw CommandLineFailure.usage(
-                    "etcd's configuration file cannot be read: " + failure.getMessage());
+                    "cannot read etcd's configuration file: " + failure.getMessage());
         }
     }
 
@@ -129,18 +128,18 @@ final class EtcdFlags {
         return value.isNull() ? "" : value.asText();
     }
 
-    /// Removes a value, and returns it; null without one.
+    /// Removes and returns a flag's value; null if it is not set.
     @Nullable String take(String flag) {
         return values.remove(flag);
     }
 
-    /// The same with a default.
+    /// Removes and returns a flag's value, or the default.
     String take(String flag, String unlessTold) {
         var value = values.remove(flag);
         return value == null ? unlessTold : value;
     }
 
-    /// Removes a switch, and returns its value, which is written as Go's `ParseBool` expects.
+    /// Removes a boolean flag and parses its value like Go's `ParseBool`.
     boolean takeSwitch(String flag, boolean byDefault) {
         var value = take(flag, String.valueOf(byDefault));
         return switch (value) {
@@ -148,11 +147,11 @@ final class EtcdFlags {
             case "0", "f", "F", "false", "False", "FALSE" -> false;
             default ->
                     throw CommandLineFailure.usage(
-                            "--%s is true or false, not '%s'".formatted(flag, value));
+                            "--%s must be true or false, not '%s'".formatted(flag, value));
         };
     }
 
-    /// The flags that nobody has taken.
+    /// The flags that have not been consumed.
     Set<String> rest() {
         return values.keySet();
     }

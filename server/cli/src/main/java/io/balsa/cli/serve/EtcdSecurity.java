@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Translates the flags of etcd that protect something. Each is honoured or refused, never ignored.
+/// Translates etcd's security flags. Each is honoured or rejected, never ignored.
 ///
-/// In etcd the scheme of a URL enables TLS, and in Balsa a certificate does. So the two must agree.
+/// In etcd the URL scheme enables TLS, and in Balsa a certificate does, so the two must agree.
 final class EtcdSecurity {
     private static final String NO_CRL =
-            "revocation lists are not checked. Replace the authority to revoke a certificate";
+            "revocation lists are not checked. Replace the CA to revoke a" + " certificate";
 
     private static final String NO_NAMES =
-            "every certificate of a trusted authority is accepted. Use an authority that signs"
-                    + " only those that may connect";
+            "every certificate from a trusted CA is accepted. Use a CA that"
+                    + " signs certificates only for permitted clients";
 
     private static final String VERSIONS = "TLS 1.2 and 1.3 are always both accepted";
 
     /// A flag for which Balsa has no setting.
     ///
-    /// @param isMet does Balsa protect at least as much as this value demands?
+    /// @param isMet whether Balsa is at least as strict as the given value
     private record Fixed(String flag, Predicate<String> isMet, String reason) {
         static Fixed unsupported(String flag, String reason) {
             return new Fixed(flag, _ -> false, reason);
@@ -67,7 +67,7 @@ final class EtcdSecurity {
     private final Map<String, String> settings;
     private final List<String> notes;
 
-    /// Takes its flags out of `flags`, and adds to `settings` and `notes`.
+    /// Consumes its flags from `flags`, and adds to `settings` and `notes`.
     EtcdSecurity(EtcdFlags flags, Map<String, String> settings, List<String> notes) {
         this.flags = flags;
         this.settings = settings;
@@ -85,7 +85,7 @@ final class EtcdSecurity {
                 throw CommandLineFailure.usage(
                         "--%s: not supported as given: %s".formatted(fixed.flag, fixed.reason));
             }
-            notes.add("--%s changes nothing: %s".formatted(fixed.flag, fixed.reason));
+            notes.add("--%s has no effect: %s".formatted(fixed.flag, fixed.reason));
         }
         copy("cors", "http.cors_origins");
         if (!flags.takeSwitch("enable-grpc-gateway", true)) {
@@ -98,7 +98,7 @@ final class EtcdSecurity {
 
     /// TLS on the client port.
     ///
-    /// @param folder the data directory
+    /// @param directory the data directory
     void clients(EtcdUrls urls, Path folder) {
         var hasCertificate = copy("cert-file", "tls.cert_file");
         var hasKey = copy("key-file", "tls.key_file");
@@ -114,7 +114,8 @@ final class EtcdSecurity {
         if (!hasCertificate && (hasKey || !isAutomatic)) {
             throw tlsWithoutCertificate(urls, "--cert-file and --key-file, or --auto-tls");
         }
-        // As in etcd, authorities alone require a certificate, but do not make its name a user.
+        // As in etcd, a CA alone requires client certificates, but does not map their common name
+        // to a user.
         if (hasAuthorities || authenticates) {
             settings.put("tls.client_cert_auth", "true");
             settings.put("tls.common_name_is_user", String.valueOf(authenticates));
@@ -122,7 +123,7 @@ final class EtcdSecurity {
         if (!hasCertificate) {
             createCertificate(urls, folder);
         } else if (isAutomatic) {
-            notes.add("--auto-tls has no effect, because there is --cert-file");
+            notes.add("--auto-tls has no effect, because --cert-file is set");
         }
     }
 
@@ -177,11 +178,11 @@ final class EtcdSecurity {
                 Stream.concat(Stream.of("localhost", "127.0.0.1"), listening.map(Address::host))
                         .distinct()
                         .toList();
-        // Beside the data, because that directory belongs to the member alone.
+        // Next to the data directory, not in it, because the member owns that exclusively.
         var files = folder.resolveSibling(folder.getFileName() + "-tls");
         var own = SelfSignedCertificate.in(files, hosts);
         settings.put("tls.cert_file", own.certificate().toString());
         settings.put("tls.key_file", own.key().toString());
-        notes.add("--auto-tls: clients that check certificates must trust " + own.certificate());
+        notes.add("--auto-tls: clients that verify certificates must trust " + own.certificate());
     }
 }

@@ -16,9 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Settings of a member of Balsa that do what etcd's flags say.
+/// Translates etcd's flags to the settings of a Balsa member.
 ///
-/// The members of a new cluster get their ids by the order of their names, which all of them know.
+/// The members of a new cluster derive their ids from the sort order of their names, which all of
+/// them know.
 final class EtcdSettings {
     /// Flags with the same meaning here.
     private static final Map<String, String> SAME =
@@ -32,7 +33,7 @@ final class EtcdSettings {
                     Map.entry("quota-backend-bytes", "limits.store_bytes_max"),
                     Map.entry("snapshot-count", "snapshot.entries_max"));
 
-    /// Flags that need not do anything here. Those that protect something are in [EtcdSecurity].
+    /// Flags that are safe to ignore. Security flags are handled by [EtcdSecurity].
     private static final Pattern NEEDLESS =
             Pattern.compile(
                     "backend-.*|enable-pprof|enable-v2|experimental-.*|feature-gates"
@@ -51,7 +52,7 @@ final class EtcdSettings {
 
     /// The settings for these flags.
     ///
-    /// @throws CommandLineFailure if a flag cannot be followed; the message says what to do
+    /// @throws CommandLineFailure if a flag is not supported; the message says what to do
     static EtcdSettings of(EtcdFlags flags) {
         var settings = new EtcdSettings(flags);
         settings.translate();
@@ -63,7 +64,7 @@ final class EtcdSettings {
         return settings;
     }
 
-    /// What a person should know about them.
+    /// Notes about the translation, for the log.
     List<String> notes() {
         return notes;
     }
@@ -98,7 +99,7 @@ final class EtcdSettings {
                             .formatted(String.join(", ", unknown)));
         }
         if (!needless.isEmpty()) {
-            notes.add("without effect here: " + String.join(", ", needless));
+            notes.add("ignored flags: " + String.join(", ", needless));
         }
     }
 
@@ -152,7 +153,7 @@ final class EtcdSettings {
             var previous = cluster.put(member.substring(0, equals).strip(), url);
             if (previous != null) {
                 throw CommandLineFailure.usage(
-                        "--initial-cluster: a member of Balsa has one address, not "
+                        "--initial-cluster: a Balsa member has one peer address, not "
                                 + previous.addresses().getFirst()
                                 + " and another one");
             }
@@ -191,17 +192,18 @@ final class EtcdSettings {
         settings.put("metrics.listen_addr", single(urls, "").toString());
     }
 
-    /// The address of a port that can have only one. No other machine misses a loopback address.
+    /// The address of a port that supports only one. Extra loopback addresses are dropped, since no
+    /// other machine can depend on them.
     private Address single(EtcdUrls urls, String advertised) {
         var addresses = urls.listenAddresses(advertised);
         var first = addresses.getFirst();
         for (var other : addresses.subList(1, addresses.size())) {
             if (!EtcdUrls.isLoopback(other)) {
                 throw CommandLineFailure.usage(
-                        "--%s: this port listens at one address, not at %s and %s"
+                        "--%s: this port listens on one address, not on %s and %s"
                                 .formatted(urls.flag(), first, other));
             }
-            notes.add("--%s: it listens at %s, not at %s".formatted(urls.flag(), first, other));
+            notes.add("--%s: listening on %s, not on %s".formatted(urls.flag(), first, other));
         }
         return first;
     }
@@ -223,7 +225,7 @@ final class EtcdSettings {
         }
     }
 
-    /// Etcd counts in hours if there is no unit.
+    /// Without a unit, etcd assumes hours.
     private static long millis(String duration) {
         var text = duration.matches("\\d+") ? duration + "h" : duration;
         return new DurationConverter().convert(text).toMillis();

@@ -8,7 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The URLs in one of etcd's flags. A port of Balsa has TLS or not, so they have one scheme.
+/// The URLs in one of etcd's flags. A Balsa port is either TLS or plaintext, so they share one
+/// scheme.
 ///
 /// @param addresses at least one, without duplicates
 record EtcdUrls(String flag, boolean isTls, List<Address> addresses) {
@@ -41,15 +42,15 @@ record EtcdUrls(String flag, boolean isTls, List<Address> addresses) {
         return new EtcdUrls(flag, schemes.contains("https"), List.copyOf(addresses));
     }
 
-    /// The addresses to listen at, beginning with the one that others are most likely to use. A
-    /// wildcard includes all others.
+    /// The addresses to listen on, starting with the one that others are most likely to use. A
+    /// wildcard subsumes all others.
     ///
-    /// @param advertised the URLs that others are given, separated by commas
+    /// @param advertised the advertised URLs, separated by commas
     List<Address> listenAddresses(String advertised) {
         var ports = addresses.stream().map(address -> "" + address.port()).distinct().toList();
         if (ports.size() > 1) {
             throw CommandLineFailure.usage(
-                    "--%s: a member of Balsa listens at one port, not at %s"
+                    "--%s: a Balsa member listens on one port, not on %s"
                             .formatted(flag, String.join(" and ", ports)));
         }
         var wildcards = addresses.stream().filter(Address::isWildcard).limit(1).toList();

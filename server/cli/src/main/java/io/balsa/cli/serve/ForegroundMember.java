@@ -22,21 +22,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// A member that is the purpose of this process.
+/// Runs a member in the foreground of this process.
 ///
 /// @param config the configuration file; null for the defaults
-/// @param err for people who wait
+/// @param err receives start-up progress
 record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter err) {
-    /// Java caches a host name's address for 30 s, and a failed lookup for 10 s. That is too long
-    /// for members that have moved.
+    /// The JVM caches DNS lookups for 30 s, and failed ones for 10 s. That is too long for members
+    /// that change their address.
     private static final String NAMES_SECONDS = "1";
 
-    /// Starts the member, and waits until a signal or a failure ends it.
+    /// Starts the member, and waits until a signal or a failure stops it.
     ///
-    /// @param onUp is called when it serves clients
+    /// @param onUp called once it serves clients
     /// @return the exit code
-    /// @throws CommandLineFailure if it cannot start, or has to stop by itself; the message says
-    ///   why
+    /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
+    ///   says why
     int run(Runnable onUp) {
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
@@ -51,19 +51,20 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
             return ExitCode.OK;
         } catch (CompletionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
-            throw CommandLineFailure.failed("the member had to stop: " + cause.getMessage(), cause);
+            throw CommandLineFailure.failed(
+                    "the member stopped after a fatal error: " + cause.getMessage(), cause);
         } finally {
             Logging.flush();
         }
     }
 
-    /// Shows what the start is waiting for, if it takes over a second.
+    /// Prints a progress message if start-up takes more than a second.
     private void explain(Path folder, AtomicBoolean isUp) {
         if (Terminal.isErrorWatched()) {
             CompletableFuture.delayedExecutor(1, SECONDS)
                     .execute(() -> {
                         if (!isUp.get()) {
-                            err.println("starting: reading what is in %s …".formatted(folder));
+                            err.println("starting: loading data from %s …".formatted(folder));
                             err.flush();
                         }
                     });

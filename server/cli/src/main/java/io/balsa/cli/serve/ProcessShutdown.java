@@ -13,22 +13,23 @@ import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/// Ends the process when it gets a signal, or when its member fails.
+/// Exits the process on a signal, or when its member fails.
 final class ProcessShutdown {
     /// Longer than the client port waits for open requests.
     private static final long CLOSE_SECONDS_MAX = 30;
 
-    /// How long the end waits for whoever reads the output.
+    /// How long the exit waits for blocked output.
     private static final long LAST_WORD_MILLIS_MAX = 5_000;
 
     private static final String OUT_OF_MEMORY =
-            "out of memory: the process ends. Give it more (-Xmx), or lower its limits";
+            "out of memory: the process is exiting. Raise the heap size"
+                    + " (-Xmx), or lower its limits";
 
     private ProcessShutdown() {}
 
     /// On SIGTERM and Ctrl-C: closes the member, then exits with 0, or with 1 if it had failed.
-    /// Without this, Java would report the signal as the exit code, and a supervisor would take
-    /// that for a crash.
+    /// Otherwise the JVM would exit with the signal's code, which a supervisor would treat as a
+    /// crash.
     static void onSignal(Server server) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server), "ending"));
     }
@@ -40,15 +41,15 @@ final class ProcessShutdown {
             server.termination().get(CLOSE_SECONDS_MAX, SECONDS);
             exitCode = ExitCode.OK;
         } catch (ExecutionException | TimeoutException _) {
-            // The member had to stop by itself, or does not end.
+            // The member failed, or did not stop in time.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            halt(exitCode); // Also where no thread can be started any more.
+            halt(exitCode); // Also when no more threads can be started.
         }
     }
 
-    /// Ends the process after its last log lines.
+    /// Flushes the log and halts.
     private static void halt(int exitCode) {
         try {
             Logging.flush();
@@ -57,8 +58,8 @@ final class ProcessShutdown {
         }
     }
 
-    /// A member that cannot serve any more closes by itself. If that hangs, the process ends all
-    /// the same, because a supervisor would not start another one before.
+    /// A member that can no longer serve shuts itself down. If that hangs, the process exits
+    /// anyway, because a supervisor restarts it only after it has exited.
     static void onFailure(Server server) {
         Thread.ofPlatform().daemon().name("end-after-failure").start(() -> endAfterFailure(server));
     }
@@ -70,13 +71,13 @@ final class ProcessShutdown {
         } catch (ExecutionException _) {
             exitSoon();
         } catch (TimeoutException _) {
-            haltWith("the member had to stop, and does not end cleanly: " + reason);
+            haltWith("the member failed and did not shut down cleanly: " + reason);
         } catch (InterruptedException | Error _) {
             haltWith(OUT_OF_MEMORY);
         }
     }
 
-    /// The main thread prints the reason and exits. If nobody reads the output, it cannot.
+    /// Normally the main thread prints the reason and exits. It cannot if the output is blocked.
     private static void exitSoon() {
         try {
             MILLISECONDS.sleep(LAST_WORD_MILLIS_MAX);
@@ -87,8 +88,8 @@ final class ProcessShutdown {
         }
     }
 
-    /// With `-XX:+ExitOnOutOfMemoryError`, which the launcher `balsa` sets, Java ends at the first
-    /// lack of memory. Without it, the process ends here when that has killed a thread.
+    /// With `-XX:+ExitOnOutOfMemoryError`, which the `balsa` launcher sets, the JVM exits on the
+    /// first `OutOfMemoryError`. Without it, this handler exits when one has killed a thread.
     static void onLackOfMemory() {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             if (failure instanceof OutOfMemoryError) {
@@ -96,11 +97,11 @@ final class ProcessShutdown {
             }
             // Not created earlier, because the first logger fixes the configuration of all.
             LoggerFactory.getLogger(ProcessShutdown.class)
-                    .error("the thread {} has ended by mistake", thread.getName(), failure);
+                    .error("uncaught exception in thread {}", thread.getName(), failure);
         });
     }
 
-    /// Printing may block if nobody reads the output. That must not keep the process alive.
+    /// Printing blocks if nothing reads the output. That must not keep the process alive.
     private static void haltWith(String lastWord) {
         try {
             Thread.ofPlatform()
@@ -110,14 +111,13 @@ final class ProcessShutdown {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (OutOfMemoryError _) {
-            System.err.println("balsa: " + lastWord); // There is no room for another thread.
+            System.err.println("balsa: " + lastWord); // Not enough memory for another thread.
         } finally {
             halt(ExitCode.FAILED);
         }
     }
 
-    /// Ends the process when its input ends: the process that started this one holds the other end
-    /// of the pipe.
+    /// Exits when stdin reaches EOF: the parent process holds the other end of the pipe.
     static void followStdin() {
         Thread.ofPlatform().daemon().name("stdin").start(ProcessShutdown::awaitEndOfStdin);
     }
@@ -128,7 +128,7 @@ final class ProcessShutdown {
                 // The content does not matter.
             }
         } catch (IOException _) {
-            // The input has ended, too.
+            // Treated as EOF.
         }
         System.exit(ExitCode.OK);
     }

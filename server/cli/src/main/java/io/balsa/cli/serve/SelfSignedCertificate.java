@@ -17,8 +17,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-/// A certificate that a member made for itself. It encrypts, but proves nothing to clients that do
-/// not know it.
+/// A self-signed certificate. It provides encryption, but authenticates the member only to clients
+/// that explicitly trust it.
 ///
 /// @param certificate a PEM file
 /// @param key a PEM file that only its owner can read
@@ -26,7 +26,7 @@ record SelfSignedCertificate(Path certificate, Path key) {
     private static final String DAYS = "365";
     private static final String ALIAS = "member";
 
-    /// The certificate in `folder`. Makes a new one if there is none, or if it has expired.
+    /// The certificate in `directory`. Generates a new one if it is missing or has expired.
     ///
     /// @param hosts names and IP addresses of the member
     static SelfSignedCertificate in(Path folder, List<String> hosts) {
@@ -40,7 +40,7 @@ record SelfSignedCertificate(Path certificate, Path key) {
             return files;
         } catch (IOException | GeneralSecurityException failure) {
             throw CommandLineFailure.failed(
-                    "--auto-tls: no certificate can be made in %s (%s)"
+                    "--auto-tls: cannot generate a certificate in %s (%s)"
                             .formatted(folder, failure.getMessage()),
                     failure);
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
         description = {
             "Runs one member until SIGTERM or Ctrl-C, then exits with 0.",
             "Options override environment variables, which override the file.",
-            "If the member has to stop by itself, it says why and exits with 1."
+            "After a fatal error, it prints the reason and exits with 1."
         })
 public final class ServeCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -27,7 +27,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "TOML; without it, a member with the defaults.")
+            description = "The TOML configuration file (default: built-in defaults).")
     private @Nullable Path config;
 
     @Mixin private ConfigOptions options = new ConfigOptions();
@@ -35,8 +35,8 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--exit-on-stdin-eof",
             description =
-                    "Exit when standard input ends, and so with the process that started this "
-                            + "one.")
+                    "Exit when standard input is closed, for example because the"
+                            + " parent process exits.")
     private boolean endsWithStdin;
 
     @Override

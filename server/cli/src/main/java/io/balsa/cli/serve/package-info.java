@@ -1,4 +1,4 @@
-/// `balsa serve`: one member, from the command line to its end.
+/// `balsa serve`: runs one member, from start-up to shutdown.
 @NullMarked
 package io.balsa.cli.serve;
 

@@ -6,7 +6,7 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
 
-/// Keeps how far the work on a file is, for the thread that shows it.
+/// Publishes the progress of a file operation to the thread that displays it.
 final class FileProgress implements Progress {
     private final Path file;
     private volatile String step = "opening";

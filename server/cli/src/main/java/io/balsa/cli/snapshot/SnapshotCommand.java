@@ -6,8 +6,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "snapshot",
         description = {
-            "Saves all keys in a file, and makes a new cluster from it.",
-            "The files are those of etcdctl snapshot save, so etcd's can be restored, too."
+            "Saves a snapshot of all keys to a file, or restores a new" + " cluster from one.",
+            "The format is that of 'etcdctl snapshot save', so etcd snapshots"
+                    + " can be restored too."
         },
         subcommands = {
             SnapshotSaveCommand.class,

@@ -29,14 +29,14 @@ import java.util.concurrent.Callable;
 @Command(
         name = "restore",
         description = {
-            "Creates the data folder of a member of a new cluster from a snapshot.",
-            "Do this for each first member, with the configuration that it will be started with.",
-            "The cluster must have a new name. Members that join later begin empty, as always."
+            "Creates a member's data directory for a new cluster from a" + " snapshot.",
+            "Run it for each initial member, with the configuration that the" + " member will use.",
+            "The cluster must have a new name. Members that join later start" + " empty, as usual."
         })
 public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "A snapshot of Balsa or etcd.")
+    @Parameters(paramLabel = "FILE", description = "A Balsa or etcd snapshot.")
     private Path file = Path.of("");
 
     @Option(
@@ -52,9 +52,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             defaultValue = "1000000000",
             paramLabel = "N",
             description = {
-                "Continue N revisions later, without the history (default: ${DEFAULT-VALUE}).",
-                "So clients that have seen later writes than the snapshot has notice it.",
-                "0 keeps revisions and history: for a snapshot that nobody wrote after."
+                "Advance the revision by N and drop the history (default:" + " ${DEFAULT-VALUE}),",
+                "so that clients that saw writes after the snapshot detect the" + " restore.",
+                "0 preserves revisions and history: use it only if no writes"
+                        + " followed the snapshot."
             })
     private long skippedRevisions;
 
@@ -64,8 +65,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             paramLabel = "DURATION",
             description = {
-                "Leases live at least so long if nobody renews them (default: their own time).",
-                "Use 1h before balsa migrate: their owners come later."
+                "Minimum time before restored leases expire without renewal"
+                        + " (default: their TTL).",
+                "Use 1h before 'balsa migrate', because their owners switch over" + " later."
             })
     private Duration leaseGrace = Duration.ZERO;
 

@@ -21,13 +21,13 @@ import java.util.concurrent.Callable;
 @Command(
         name = "save",
         description = {
-            "Saves all keys and their history in a file, while the cluster goes on.",
-            "The file appears when it is verified and on the disk."
+            "Saves a snapshot of all keys and their history from a running" + " cluster.",
+            "The file appears only after it has been verified and fsynced."
         })
 public final class SnapshotSaveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "The new file.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot file to create.")
     private Path file = Path.of("");
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -49,7 +49,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
         client.ask(
                 () ->
                         download.bytes() == 0
-                                ? ProgressBar.Step.of("the member sorts its pairs")
+                                ? ProgressBar.Step.of("the member is sorting its keys")
                                 : ProgressBar.Step.of(
                                         "saving", download.receivedBytes(), download.bytes()),
                 download.end());

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /// `balsa snapshot status`.
-@Command(name = "status", description = "Checks a saved snapshot, and says what is in it.")
+@Command(name = "status", description = "Verifies a snapshot file and summarizes its contents.")
 public final class SnapshotStatusCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -25,7 +25,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             defaultValue = "simple",
-            description = "simple and table are for people, json for programs.")
+            description = "Output format: simple, table or json.")
     private OutputFormat output = OutputFormat.SIMPLE;
 
     @Mixin private ChecksumOption hashCheck = new ChecksumOption();

@@ -17,14 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// What people want to know of a snapshot.
+/// The summary of a snapshot file.
 ///
 /// @param checksum the SHA-256 in hexadecimal digits; empty if the file has none
 public record SnapshotSummary(long revision, long keys, int leases, long bytes, String checksum) {
-    /// Saves a snapshot in a new file, which appears when it is verified and on the disk.
+    /// Saves a snapshot to a new file, which appears only after it has been verified and fsynced.
     ///
-    /// @param err for the progress
-    /// @throws CommandLineFailure when the file exists
+    /// @param err receives progress
+    /// @throws CommandLineFailure if the file exists
     public static SnapshotSummary save(Path file, FileDisk.Content content, PrintWriter err)
             throws IOException {
         if (Files.exists(file)) {
@@ -91,11 +91,11 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
         out.flush();
     }
 
-    /// A failure with the file system's reason in words.
+    /// A failure that includes the file system's reason.
     static CommandLineFailure failure(String what, IOException failure) {
         var why =
                 switch (failure) {
-                    case NoSuchFileException missing -> "there is no " + missing.getFile();
+                    case NoSuchFileException missing -> "no such file: " + missing.getFile();
                     case FileSystemException broken ->
                             broken.getReason() == null
                                     ? broken.getClass().getSimpleName()

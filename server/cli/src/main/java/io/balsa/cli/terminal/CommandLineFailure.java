@@ -2,8 +2,8 @@ package io.balsa.cli.terminal;
 
 import org.jspecify.annotations.Nullable;
 
-/// Ends a command with an exit code and a message that says what to do. [#json] has the same for
-/// programs.
+/// Fails a command with an exit code and an actionable message. [#json] is the machine-readable
+/// form.
 public final class CommandLineFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -12,10 +12,10 @@ public final class CommandLineFailure extends RuntimeException {
 
     /// The details of a failure.
     ///
-    /// @param code one word for programs
-    /// @param member the asked member, `host:port`; null if it is not about one
-    /// @param remedy what to do; empty if the message says it
-    /// @param mayHaveHappened may the request have been carried out, or still be carried out?
+    /// @param code a machine-readable error code
+    /// @param member the contacted member, `host:port`; null if the failure is not about one
+    /// @param hint what to do; empty if the message says it
+    /// @param mayHaveHappened whether the request may have been applied, or may still be
     public record Story(
             String code, @Nullable String member, String remedy, boolean mayHaveHappened) {
         Story(String code) {
@@ -36,12 +36,12 @@ public final class CommandLineFailure extends RuntimeException {
         return new CommandLineFailure(exitCode, message, story, cause);
     }
 
-    /// The request was not carried out.
+    /// The request was not applied.
     public static CommandLineFailure failed(String message) {
         return new CommandLineFailure(ExitCode.FAILED, message, new Story("failed"), null);
     }
 
-    /// The request was not carried out, for the reason in `cause`.
+    /// The request was not applied, because of `cause`.
     public static CommandLineFailure failed(String message, Throwable cause) {
         return new CommandLineFailure(ExitCode.FAILED, message, new Story("failed"), cause);
     }
@@ -62,18 +62,18 @@ public final class CommandLineFailure extends RuntimeException {
                 ExitCode.UNREACHABLE, message, new Story("unreachable"), null);
     }
 
-    /// Nothing was changed, and it may work in a moment.
+    /// Nothing was changed, and a retry may succeed.
     public static CommandLineFailure notNow(String message) {
         return new CommandLineFailure(ExitCode.NOT_NOW, message, new Story("unavailable"), null);
     }
 
-    /// The same failure, with what to do about it.
+    /// This failure with a hint on what to do.
     public CommandLineFailure remedy(String remedy) {
         var told = new Story(story.code, story.member, remedy, story.mayHaveHappened);
         return new CommandLineFailure(exitCode, "" + getMessage(), told, getCause());
     }
 
-    /// The same failure, with the member that it is about.
+    /// This failure with the member that it concerns.
     public CommandLineFailure at(String member) {
         var told = new Story(story.code, member, story.remedy, story.mayHaveHappened);
         return new CommandLineFailure(exitCode, "" + getMessage(), told, getCause());
@@ -84,16 +84,16 @@ public final class CommandLineFailure extends RuntimeException {
         return exitCode;
     }
 
-    /// For people: what happened, then what to do, and whether it may have been done.
+    /// The message, the hint, and a warning if the request may have been applied.
     public String text() {
         return Terminal.harmless("" + getMessage())
                 + (story.remedy.isEmpty() ? "" : "\n" + story.remedy)
                 + (story.mayHaveHappened
-                        ? "\nIt may have happened all the same: look before you repeat it."
+                        ? "\nThe write may have been applied. Check before retrying."
                         : "");
     }
 
-    /// For programs: one JSON object on one line.
+    /// One JSON object on one line.
     public String json() {
         return Json.object()
                 .put("code", story.code)

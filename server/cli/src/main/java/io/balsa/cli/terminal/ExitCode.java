@@ -4,7 +4,7 @@ package io.balsa.cli.terminal;
 public final class ExitCode {
     public static final int OK = 0;
 
-    /// The request was not carried out: the key does not exist, a write was refused, or a member
+    /// The request was not applied: the key does not exist, a write was rejected, or a member
     /// failed.
     public static final int FAILED = 1;
 
@@ -14,11 +14,10 @@ public final class ExitCode {
     /// No member could be reached.
     public static final int UNREACHABLE = 3;
 
-    /// Nothing was changed, and the command may work in a moment: no leader, overloaded, no answer
-    /// in time.
+    /// Nothing was changed, and a retry may succeed: no leader, overloaded, or timed out.
     public static final int NOT_NOW = 4;
 
-    /// It is unknown whether the request was carried out. Check before repeating it.
+    /// It is unknown whether the request was applied. Check before retrying.
     public static final int UNKNOWN = 5;
 
     private ExitCode() {}

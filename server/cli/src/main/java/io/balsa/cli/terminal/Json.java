@@ -20,7 +20,7 @@ public final class Json {
         return MAPPER.createArrayNode();
     }
 
-    /// Several lines, without an end of line after the last.
+    /// Pretty-printed, without a trailing newline.
     public static String text(JsonNode json) {
         return json.toPrettyString();
     }

@@ -5,7 +5,7 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.util.Locale;
 
-/// Reads and writes the ids of leases as `etcdctl` does: hexadecimal.
+/// Parses and formats lease ids in hexadecimal, as `etcdctl` does.
 public final class LeaseIdConverter implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -15,10 +15,10 @@ public final class LeaseIdConverter implements ITypeConverter<Long> {
                 return id;
             }
         } catch (NumberFormatException _) {
-            // The message below says it.
+            // Reported below.
         }
         throw new TypeConversionException(
-                "'%s' is not the id of a lease, such as 694d81417acd4a07".formatted(text));
+                "'%s' is not a lease id such as 694d81417acd4a07".formatted(text));
     }
 
     /// The text of an id.

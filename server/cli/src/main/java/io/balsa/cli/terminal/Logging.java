@@ -25,20 +25,21 @@ public final class Logging {
     /// line. The reference keeps the logger, and thus its level.
     private static final Logger CHANNELS = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 
-    /// The libraries of a command that is over soon log as gRPC does, because to set up the log
-    /// takes longer than the command. The references keep the loggers, and thus their levels.
+    /// In short-lived commands, libraries use `java.util.logging` as gRPC does, because setting up
+    /// Logback takes longer than the command. The references keep the loggers, and thus their
+    /// levels.
     private static final Logger NETTY = Logger.getLogger("io.netty");
 
     /// Warns on machines, and in containers, that have no network but loopback.
     private static final Logger NETTY_MAC_ADDRESSES =
             Logger.getLogger("io.netty.util.internal.MacAddressUtil");
 
-    /// A command says in its own words what went wrong.
+    /// Commands report errors themselves.
     private static final Logger CLIENT = Logger.getLogger("io.balsa.client");
 
     private Logging() {}
 
-    /// Logs what goes wrong. Must be called first of all.
+    /// Logs only warnings and errors. Must be called before anything logs.
     public static void applyToCommand() {
         CLIENT.setLevel(Level.OFF);
         NETTY.setLevel(Level.WARNING);
@@ -47,10 +48,10 @@ public final class Logging {
         apply("WARN", "TEXT");
     }
 
-    /// Logs from this level on, in this format. Must be called before the first logger is created.
+    /// Sets the log level and format. Must be called before the first logger is created.
     ///
     /// @param level one of trace, debug, info, warn and error
-    /// @param format text for people, or json for one object on each line
+    /// @param format text, or json for one object per line
     private static void apply(String level, String format) {
         CHANNELS.setLevel(Level.SEVERE);
         System.setProperty(LEVEL, level);
@@ -60,15 +61,15 @@ public final class Logging {
         }
     }
 
-    /// The same for a process that serves others: its threads do not wait for whoever reads the
-    /// log. Call [#flush()] at its end.
+    /// Configures asynchronous logging for a server, so that its threads never block on the log's
+    /// reader. Call [#flush()] before exiting.
     public static void applyToServer(String level, String format) {
         System.setProperty(APPENDER, "queue");
         apply(level, format);
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
     }
 
-    /// Logs requests of clients. Must be called before the first logger is created.
+    /// Configures the audit log. Must be called before the first logger is created.
     public static void audit(Audit requests) {
         var level =
                 switch (requests) {
@@ -79,8 +80,8 @@ public final class Logging {
         System.setProperty(AUDIT, level);
     }
 
-    /// Writes the lines that still wait, and logs nothing more. Takes about a second at most, also
-    /// if nobody reads the log.
+    /// Writes the queued lines and stops logging. Takes about a second at most, even if the output
+    /// is blocked.
     public static synchronized void flush() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.stop();

@@ -10,7 +10,7 @@ public enum OutputFormat {
     SIMPLE,
     /// In columns, for people.
     TABLE,
-    /// For programs.
+    /// Machine-readable.
     JSON;
 
     /// An option with its value in one word, or the option of `balsa bench`.
@@ -19,7 +19,7 @@ public enum OutputFormat {
 
     private static final List<String> NAMES = List.of("-o", "--output");
 
-    /// Does a command line ask for JSON? Also answers this for an invalid command line.
+    /// Whether a command line requests JSON. Also works for an invalid command line.
     public static boolean isJsonAskedFor(List<String> arguments) {
         var end = arguments.indexOf("--");
         var options = end < 0 ? arguments : arguments.subList(0, end);

@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 
-/// Reads a password: unseen from a person, or the first line of the standard input.
+/// Reads a password: from the terminal without echo, or from the first line of standard input.
 public final class PasswordPrompt {
     private PasswordPrompt() {}
 
     /// Waits for a password, and returns it.
     ///
-    /// @param whose what to ask for, such as `Password of ann`
+    /// @param prompt such as `Password for ann`
     /// @throws CommandLineFailure if there is none
     public static String read(String whose) {
         var console = Terminal.isThere() ? System.console() : null;
@@ -29,7 +29,7 @@ public final class PasswordPrompt {
             }
         }
         throw CommandLineFailure.usage(
-                "%s is missing: type it, or give it as the first line of the standard input"
+                ("%s is missing: type it, or pass it as the first line of standard" + " input")
                         .formatted(whose));
     }
 

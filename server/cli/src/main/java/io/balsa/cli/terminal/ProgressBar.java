@@ -29,7 +29,7 @@ public final class ProgressBar {
         this(err, isWatched, SILENT_NANOS);
     }
 
-    /// For a command whose errors go there.
+    /// A progress bar on a command's stderr.
     public static ProgressBar to(PrintWriter err) {
         return new ProgressBar(err, Terminal.isErrorWatched());
     }
@@ -81,10 +81,10 @@ public final class ProgressBar {
         }
     }
 
-    /// Waits for an answer.
+    /// Waits for a result.
     ///
     /// @param step called repeatedly for the progress
-    /// @throws ExecutionException if there is no answer
+    /// @throws ExecutionException if the future fails
     /// @throws CommandLineFailure if the thread is interrupted
     public <T> T await(Future<T> answer, Supplier<Step> step) throws ExecutionException {
         var start = System.nanoTime();

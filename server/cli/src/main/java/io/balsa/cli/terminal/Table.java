@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Text in columns, each as wide as its widest cell. Control characters from outside cannot break
-/// the layout.
+/// Text in columns, each as wide as its widest cell. Control characters in untrusted text cannot
+/// break the layout.
 public final class Table {
     private static final String GAP = "  ";
 
@@ -35,7 +35,7 @@ public final class Table {
         rows.add(row);
     }
 
-    /// All rows, each with an end of line.
+    /// All rows, each newline-terminated.
     public String text() {
         var text = new StringBuilder();
         for (var row : rows) {
