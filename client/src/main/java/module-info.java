@@ -4,7 +4,9 @@ module io.balsa.client {
     requires transitive io.balsa.tls;
     requires transitive io.balsa.wire;
     requires transitive io.grpc;
-    requires static com.google.errorprone.annotations; // The compiler reads those of gRPC.
+    requires static com.google
+            .errorprone
+            .annotations; // The compiler needs them to read gRPC's classes.
     requires static transitive java.sql; // Only for FencedTable.
     requires static transitive org.jspecify;
     requires io.grpc.netty;

@@ -1,19 +1,19 @@
 package io.balsa.client;
 
-/// The token that members require for changes of the group (`admin.token_file` in their
-/// configuration). It is sent with these calls only.
+/// The token that members require for cluster administration (`admin.token_file` in their
+/// configuration). It is sent only with admin and auth calls.
 ///
-/// @param secret the token, in visible characters
+/// @param secret the token, in printable ASCII without spaces
 public record AdminToken(String secret) {
-    /// @throws IllegalArgumentException if no member can have such a token
+    /// @throws IllegalArgumentException if the token is empty or has other characters
     public AdminToken {
         if (!secret.matches("[\\x21-\\x7e]+")) {
             throw new IllegalArgumentException(
-                    "an admin token has visible characters alone, and at least one");
+                    "an admin token must be non-empty printable ASCII without spaces");
         }
     }
 
-    /// Does not show the token.
+    /// Omits the token.
     @Override
     public String toString() {
         return "AdminToken";

@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
-/// Reads and writes keys. Every future completes within the deadline, with the answer or a
-/// [CallFailure], on a thread that may block.
+/// Asynchronous key-value operations. Thread-safe. Every future completes within the timeout, with
+/// the response or a [CallFailure], on a thread that may block.
 ///
-/// A group of Balsa applies each write once, however often it is sent. With etcd, a write is sent
-/// again only if it was certainly not applied. Cancelling a future does not cancel the write.
+/// Balsa applies each write exactly once, however often it is retried. With etcd, a write is
+/// retried only if it was definitely not applied. Cancelling a future does not cancel the write.
 public final class AsyncKeys {
     private final CallContext callContext;
     private final ExactlyOnceWriter writer;
@@ -38,30 +38,30 @@ public final class AsyncKeys {
         this.time = time;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public AsyncKeys withTimeout(Duration deadline) {
         return new AsyncKeys(callContext, writer, deadline);
     }
 
-    /// Writes a key that belongs to no lease. The answer contains the overwritten pair.
+    /// Writes a key without a lease. The response contains the previous key-value.
     public CompletableFuture<KvResponse.Put> put(String key, String value) {
         return put(KeyValue.utf8(key), KeyValue.utf8(value));
     }
 
-    /// Writes a key that belongs to no lease. The answer contains the overwritten pair.
+    /// Writes a key without a lease. The response contains the previous key-value.
     public CompletableFuture<KvResponse.Put> put(ByteString key, ByteString value) {
         return put(key, value, 0);
     }
 
-    /// Writes a key that is deleted when a lease ends.
+    /// Writes a key and attaches it to a lease.
     ///
-    /// @param lease the id of the lease, 0 for none. If there is no such lease, the reason of the
-    ///   failure is [FailureReason#NOT_FOUND]
+    /// @param lease the lease id, 0 for none. Fails with [FailureReason#NOT_FOUND] if the lease
+    ///   does not exist
     public CompletableFuture<KvResponse.Put> put(ByteString key, ByteString value, long lease) {
         return put(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease));
     }
 
-    /// Writes a key that exists, and keeps its lease.
+    /// Updates an existing key and keeps its lease.
     public CompletableFuture<KvResponse.Put> putKeepingLease(ByteString key, ByteString value) {
         return put(PutRequest.newBuilder().setKey(key).setValue(value).setIgnoreLease(true));
     }
@@ -80,7 +80,7 @@ public final class AsyncKeys {
                         KvResponse.Deleted.of(answer, KvResponse.Origin.of(answer.getHeader())));
     }
 
-    /// Carries out several steps together, or none of them.
+    /// Executes a transaction atomically.
     public CompletableFuture<KvResponse.Committed> commit(Transaction transaction) {
         var request = transaction.onWire();
         var answer =
@@ -91,12 +91,12 @@ public final class AsyncKeys {
                 done -> KvResponse.Committed.of(done, KvResponse.Origin.of(done.getHeader())));
     }
 
-    /// Reads a key, linearizable. [#range] reads it in other ways.
+    /// Reads a key linearizably. Use [#range] for other consistency levels.
     public CompletableFuture<Optional<KeyValue>> get(String key) {
         return get(KeyValue.utf8(key));
     }
 
-    /// Reads a key, linearizable.
+    /// Reads a key linearizably.
     public CompletableFuture<Optional<KeyValue>> get(ByteString key) {
         return range(RangeQuery.of(KeyRange.of(key))).thenApply(KvResponse.Page::first);
     }
@@ -108,10 +108,9 @@ public final class AsyncKeys {
                         KvResponse.Page.of(answer, KvResponse.Origin.of(answer.getHeader())));
     }
 
-    /// Reads the changes of a key since the last compaction, the latest first. Only Balsa has this.
+    /// Reads the changes of a key since the last compaction, newest first. Not available with etcd.
     ///
-    /// @param limit the largest number of changes in the answer; 0 for the member's own limit of
-    ///   1,000
+    /// @param limit the maximum number of changes; 0 for the server's limit of 1,000
     public CompletableFuture<KvResponse.History> history(
             ByteString key, int limit, Consistency consistency) {
         var history =
@@ -131,8 +130,8 @@ public final class AsyncKeys {
                 });
     }
 
-    /// Removes all revisions before `revision`, which becomes the first one that can be read. It is
-    /// no error if they are gone already.
+    /// Discards all revisions before `revision`, which becomes the oldest that can be read.
+    /// Succeeds if they are already compacted.
     public CompletableFuture<KvResponse.Compacted> compact(long revision) {
         var request = CompactionRequest.newBuilder().setRevision(revision).build();
         return callContext
@@ -148,24 +147,25 @@ public final class AsyncKeys {
                 .thenApply(KvResponse.Compacted::new);
     }
 
-    /// Passes on changes when they happen, each once and in order, until the watch is closed. From
-    /// time to time there is one without changes, which tells up to which revision there were none.
-    /// The first one of a watch that begins now has the revision at which it begins.
+    /// Delivers each change exactly once and in order, until the watch is closed. Periodic progress
+    /// notifications, without changes, report the revision that the watch has reached. A watch
+    /// without a start revision first delivers one with the revision at which it starts.
     ///
-    /// @param listener may block; the next changes then wait
+    /// @param listener may block, which delays later changes
     public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener) {
         return KeyWatch.start(callContext, query, listener);
     }
 
-    /// The same changes for subscribers that say how many they want. Each subscriber has a watch of
-    /// its own, which ends when it cancels.
+    /// Like [#watch], with backpressure. Each subscriber has its own watch, which closes when the
+    /// subscription is cancelled.
     public Flow.Publisher<KeyChanges> changes(WatchQuery query) {
         return new ChangePublisher(this, query);
     }
 
-    /// Shows the keys of a range as they are, and then every change, until it is closed.
+    /// Lists and watches a range: delivers a snapshot of its keys, and then every change, until it
+    /// is closed.
     ///
-    /// @return completes when the listener has the first copy
+    /// @return completes when the listener has received the first snapshot
     public CompletableFuture<KeyFollower> follow(KeyRange range, KeyFollower.Listener listener) {
         return KeyFollower.start(this, callContext, range, listener);
     }

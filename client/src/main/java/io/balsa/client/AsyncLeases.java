@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/// Leases. Keys that were put with a lease are deleted when it ends: because nobody renewed it in
-/// time, or because it was revoked.
+/// Asynchronous lease operations. Keys attached to a lease are deleted when it expires or is
+/// revoked.
 ///
-/// Every future completes within the deadline, with the answer or a [CallFailure], on a thread that
-/// may block.
+/// Thread-safe. Every future completes within the timeout, with the response or a [CallFailure], on
+/// a thread that may block.
 public final class AsyncLeases {
     private static final long SECOND_MILLIS = 1_000;
 
@@ -40,22 +40,22 @@ public final class AsyncLeases {
         this.time = time;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public AsyncLeases withTimeout(Duration deadline) {
         return new AsyncLeases(callContext, renewals, deadline);
     }
 
-    /// Creates a lease that nobody renews yet. If a member's answer is lost, the client asks again.
-    /// Then there may be another lease, which ends by itself.
+    /// Grants a lease without keeping it alive. If a response is lost, the client retries, which
+    /// may leave an unused lease that later expires.
     ///
-    /// @param ttl how long it lives after each renewal, in whole milliseconds; with etcd, this is
-    ///   rounded up to seconds. Members may grant more: the answer says how much
-    /// @throws IllegalArgumentException if it is shorter than a millisecond
+    /// @param ttl the time to live, in whole milliseconds; etcd rounds it up to seconds. The server
+    ///   may grant more: see the response
+    /// @throws IllegalArgumentException if `ttl` is shorter than a millisecond
     public CompletableFuture<LeaseStatus> grant(Duration ttl) {
         var millis = ttl.toMillis();
         if (millis < 1) {
             throw new IllegalArgumentException(
-                    "a TTL of %s: a lease lives for a millisecond at least".formatted(ttl));
+                    "invalid TTL %s: must be at least 1 ms".formatted(ttl));
         }
         return callContext.inMillis(
                 () ->
@@ -80,25 +80,27 @@ public final class AsyncLeases {
         return new LeaseStatus(id, ttl, ttl, List.of());
     }
 
-    /// Creates a lease and renews it in time, until it is closed or lost, or the client is closed.
+    /// Grants a lease and keeps it alive until it is closed or lost, or the client is closed.
     ///
-    /// @param ttl how long its keys stay after this process has died. It must be longer than an
-    ///   election takes, or a change of the leader may end the lease
-    /// @param listener is told when the state changes. It may block: then it misses states, but
-    ///   never the latest. If it throws, the lease is no longer renewed
+    /// @param ttl how long its keys outlive this process. It must be longer than a leader election,
+    ///   or the lease may expire during a failover
+    /// @param listener notified of state changes. It may block: it then misses intermediate states,
+    ///   but never the latest. If it throws, the lease is no longer renewed
     public CompletableFuture<KeptLease> keepAlive(Duration ttl, Consumer<LeaseState> listener) {
         var start = runtime().nanoTime();
         return grant(ttl)
                 .thenCompose(granted -> {
                     var lease = new KeptLease(granted.id(), this, time, listener);
                     if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
-                        lease.renewed(start, granted.ttl()); // It cannot be older.
+                        lease.renewed(
+                                start,
+                                granted.ttl()); // The lease cannot be older than the request.
                     }
                     return keepAlive(lease);
                 });
     }
 
-    /// Renews a lease that exists, in the same way.
+    /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)].
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
         return keepAlive(new KeptLease(id, this, time, listener));
     }
@@ -112,8 +114,8 @@ public final class AsyncLeases {
         return lease.begin();
     }
 
-    /// Ends a lease, and deletes its keys. If there is no such lease, the reason of the failure is
-    /// [FailureReason#NOT_FOUND].
+    /// Revokes a lease and deletes its keys. Fails with [FailureReason#NOT_FOUND] if the lease does
+    /// not exist.
     public CompletableFuture<Void> revoke(long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id).build();
         var revocation = call(LeaseGrpc.getLeaseRevokeMethod(), request, Repeat.ONCE);
@@ -126,16 +128,16 @@ public final class AsyncLeases {
         });
     }
 
-    /// Was it an earlier attempt that revoked the lease?
+    /// Whether an earlier attempt may have revoked the lease.
     private static boolean isRevokedBefore(Throwable cause) {
         return cause instanceof CallFailure failure
                 && failure.reason() == FailureReason.NOT_FOUND
                 && failure.mayHaveHappened();
     }
 
-    /// Reads a lease. Empty if there is none.
+    /// Reads a lease's TTL; empty if the lease does not exist.
     ///
-    /// @param withKeys also read its keys
+    /// @param withKeys whether to also list the attached keys
     public CompletableFuture<Optional<LeaseStatus>> status(long id, boolean withKeys) {
         return callContext.inMillis(
                 () -> statusInMillis(id, withKeys), () -> inSeconds(id, withKeys));

@@ -12,9 +12,9 @@ import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
 
-/// A client of one group of Balsa, or of etcd. Thread-safe; one is enough for a process.
+/// A client for one Balsa or etcd cluster. Thread-safe; one instance per process is enough.
 ///
-/// It connects at the first call. Closing it fails all calls in progress.
+/// It connects lazily, on the first call. Closing it fails all calls in flight.
 public final class BalsaClient implements AutoCloseable {
     private final CallContext callContext;
     private final ExactlyOnceWriter writer;
@@ -28,75 +28,75 @@ public final class BalsaClient implements AutoCloseable {
         this.recipes = new Recipes(asyncKeys(), asyncLeases(), callContext.runtime());
     }
 
-    /// A client with default options, for the group to which `endpoints` belong.
+    /// Creates a client with default options.
     ///
-    /// @param endpoints such as `127.0.0.1:2379`
+    /// @param endpoints client addresses of the members, such as `127.0.0.1:2379`
     /// @throws IllegalArgumentException if an endpoint is invalid; the message says why
     public static BalsaClient of(String... endpoints) {
         return of(ClientOptions.of(endpoints));
     }
 
-    /// A client with these options.
+    /// Creates a client with these options.
     public static BalsaClient of(ClientOptions options) {
         return of(options, new ProcessRuntime());
     }
 
-    /// A client with a clock and threads of its own, for tests in simulated time.
+    /// Creates a client with its own clock and threads, for tests in simulated time.
     static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
         return new BalsaClient(CallContext.of(options, runtime));
     }
 
-    /// Reads and writes keys, and waits for answers.
+    /// Blocking key-value operations.
     public Keys keys() {
         return new Keys(asyncKeys());
     }
 
-    /// Reads, writes and watches keys.
+    /// Asynchronous key-value operations and watches.
     public AsyncKeys asyncKeys() {
         return new AsyncKeys(callContext, writer, callContext.options().timeout());
     }
 
-    /// Grants, renews and revokes leases, and waits for answers.
+    /// Blocking lease operations.
     public Leases leases() {
         return new Leases(asyncLeases());
     }
 
-    /// Grants, renews and revokes leases.
+    /// Asynchronous lease operations.
     public AsyncLeases asyncLeases() {
         return new AsyncLeases(callContext, renewals, callContext.options().timeout());
     }
 
-    /// Locks, elections, services, settings.
+    /// Locks, elections, service discovery and dynamic configuration.
     public Recipes recipes() {
         return recipes;
     }
 
-    /// Manages users and their roles, and waits for answers.
+    /// Blocking user and role management.
     public Users users() {
         return new Users(asyncUsers());
     }
 
-    /// Manages users and their roles.
+    /// Asynchronous user and role management.
     public AsyncUsers asyncUsers() {
         return new AsyncUsers(callContext, callContext.options().timeout());
     }
 
-    /// Asks members of Balsa or of etcd for their status and their group, and waits for answers.
+    /// Blocking member status and member list. Works with Balsa and etcd.
     public Maintenance maintenance() {
         return new Maintenance(asyncMaintenance());
     }
 
-    /// Asks members of Balsa or of etcd for their status and their group.
+    /// Asynchronous member status and member list. Works with Balsa and etcd.
     public AsyncMaintenance asyncMaintenance() {
         return new AsyncMaintenance(callContext, callContext.options().timeout());
     }
 
-    /// Manages the group, and waits for answers.
+    /// Blocking cluster administration. Balsa only.
     public Admin admin() {
         return new Admin(asyncAdmin());
     }
 
-    /// Manages the group.
+    /// Asynchronous cluster administration. Balsa only.
     public AsyncAdmin asyncAdmin() {
         return new AsyncAdmin(callContext, callContext.options().timeout());
     }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A call that failed. The message names the member that was asked last, and what it answered.
+/// A failed call. The message names the last member contacted and its error. Check
+/// [#mayHaveHappened] before retrying a write.
 public final class CallFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -41,31 +42,31 @@ public final class CallFailure extends RuntimeException {
         this.member = member;
     }
 
-    /// There was no answer in time.
+    /// The failure of a call that timed out.
     ///
-    /// @param told the most useful answer from a member meanwhile; null if there was none
+    /// @param lastError the most informative error from a member so far; null if there was none
     public static CallFailure timedOut(
             Duration time, @Nullable CallFailure told, boolean mayHaveHappened) {
         return new CallFailure(
                 FailureReason.TIMED_OUT,
-                "not answered within %d ms%s"
+                "timed out after %d ms%s"
                         .formatted(time.toMillis(), told == null ? "" : "; " + told.getMessage()),
                 mayHaveHappened,
                 told == null ? null : told.leader,
                 told);
     }
 
-    /// The same failure, with the member that was asked last.
+    /// This failure with the last member contacted.
     public CallFailure at(Endpoint asked) {
         return new CallFailure(this, mayHaveHappened, asked);
     }
 
-    /// The same failure, for a call of which an earlier attempt may have been carried out.
+    /// This failure for a call of which an earlier attempt may have been applied.
     public CallFailure asIndeterminate() {
         return mayHaveHappened ? this : new CallFailure(this, true, member);
     }
 
-    /// The same failure of a step that had to come first: the call itself was never sent.
+    /// This failure for a call that was never sent, because a prerequisite step failed.
     public CallFailure asNotApplied() {
         return mayHaveHappened ? new CallFailure(this, false, member) : this;
     }
@@ -74,18 +75,18 @@ public final class CallFailure extends RuntimeException {
         return reason;
     }
 
-    /// May the request have been carried out, or still be carried out? If false, it was not and
-    /// never will be. Always false for a read.
+    /// Whether the request may have been applied, or may still be. If false, it was not and never
+    /// will be. Always false for a read.
     public boolean mayHaveHappened() {
         return mayHaveHappened;
     }
 
-    /// The member that was asked last; empty if none was, or all were.
+    /// The last member contacted; empty if none was, or all were at once.
     public Optional<Endpoint> member() {
         return Optional.ofNullable(member);
     }
 
-    /// The leader, if the member that was asked knows it.
+    /// The leader, if the contacted member knows it.
     public Optional<MemberAddress> leader() {
         return Optional.ofNullable(leader);
     }

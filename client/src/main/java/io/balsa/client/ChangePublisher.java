@@ -9,7 +9,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Gives each subscriber a watch, and as many of its changes as the subscriber has asked for.
+/// Gives each subscriber its own watch, and delivers only as many changes as it has requested.
 record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publisher<KeyChanges> {
     @Override
     public void subscribe(Flow.Subscriber<? super KeyChanges> subscriber) {
@@ -38,12 +38,12 @@ record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publish
                         }));
     }
 
-    /// How many more changes a subscriber wants. While it wants none, its watch stands still, and
-    /// the member does not send it more than fits into a window of HTTP/2.
+    /// A subscriber's outstanding demand. While it is zero, the watch blocks, and HTTP/2 flow
+    /// control limits what the member sends.
     private static final class Demand implements Flow.Subscription {
         private final AtomicLong wanted = new AtomicLong();
 
-        /// Wakes the watch. Before Java 24, a wait at a monitor would pin its virtual thread.
+        /// Wakes the watch. Before Java 24, waiting on a monitor would pin its virtual thread.
         private final Semaphore changed = new Semaphore(0);
 
         private volatile boolean isCancelled;
@@ -80,9 +80,9 @@ record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publish
             return isCancelled;
         }
 
-        /// Waits until the subscriber wants one more. One thread calls it at a time.
+        /// Waits for demand and consumes one unit. Called by one thread at a time.
         ///
-        /// @return does it?
+        /// @return false if the subscription was cancelled
         boolean await() {
             changed.drainPermits();
             while (wanted.get() == 0 && !isCancelled) {

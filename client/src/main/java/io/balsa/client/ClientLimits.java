@@ -1,14 +1,15 @@
 package io.balsa.client;
 
-/// How much a client accepts at a time. Beyond that, calls fail at once with
+/// Client-side limits. A call that exceeds a concurrency limit fails immediately with
 /// [FailureReason#OVERLOADED].
 ///
-/// @param inFlightCallsMax calls of all kinds without an answer
-/// @param pendingWritesMax writes from the oldest one without an answer to the newest; the store
-///   forgets the answers of a session beyond [#SESSION_RESPONSES_MAX]
-/// @param responseBytesMax bytes of one answer
+/// @param inFlightCallsMax maximum number of calls in flight
+/// @param pendingWritesMax maximum number of writes from the oldest pending one to the newest; at
+///   most [#SESSION_RESPONSES_MAX]
+/// @param responseBytesMax maximum size of a response; a larger one fails with
+///   [FailureReason#TOO_LARGE]
 public record ClientLimits(int inFlightCallsMax, int pendingWritesMax, int responseBytesMax) {
-    /// How many answers the store remembers for one session.
+    /// The number of responses that the store caches per session to deduplicate retries.
     public static final int SESSION_RESPONSES_MAX = 256;
 
     public static final ClientLimits DEFAULT =
@@ -21,7 +22,7 @@ public record ClientLimits(int inFlightCallsMax, int pendingWritesMax, int respo
         }
         if (pendingWritesMax > SESSION_RESPONSES_MAX) {
             throw new IllegalArgumentException(
-                    "%d unanswered writes: the store remembers the answers of %d"
+                    ("%d pending writes: the store caches at most %d responses per" + " session")
                             .formatted(pendingWritesMax, SESSION_RESPONSES_MAX));
         }
     }

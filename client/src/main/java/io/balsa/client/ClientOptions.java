@@ -6,17 +6,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The settings of a client.
+/// The settings of a client. Immutable.
 ///
-/// @param endpoints members to ask, preferably all of them; 1 to [#ENDPOINTS_MAX]
-/// @param timeout the time for a call, with all its attempts
-/// @param attemptTimeout how long to wait for one member before a read or write goes to the next
-/// @param backoff how long to wait after all endpoints have been tried
-/// @param limits how much the client accepts at a time
-/// @param security how connections are protected
-/// @param adminToken sent with changes of the group; null if members require none
-/// @param login the user who makes the calls; null if members require none
-/// @param observer is told of every attemptTimeout, for measurements
+/// @param endpoints the members' client addresses, preferably all of them; 1 to [#ENDPOINTS_MAX]
+/// @param timeout the timeout of a call, including all retries
+/// @param attemptTimeout how long to wait for one member before a read or write is retried on the
+///   next
+/// @param backoff the delay after all endpoints have been tried
+/// @param limits limits on concurrency and response size
+/// @param security plaintext, TLS or in-process
+/// @param adminToken sent with admin calls; null if members require none
+/// @param login the user's credentials; null if authentication is disabled
+/// @param observer notified of every attempt, for metrics
 public record ClientOptions(
         List<Endpoint> endpoints,
         Duration timeout,
@@ -29,33 +30,33 @@ public record ClientOptions(
         CallObserver observer) {
     public static final int ENDPOINTS_MAX = 64;
 
-    /// Is told how calls went. It must be fast, because the answer waits for it.
+    /// Observes the attempts of calls. It must be fast, because it runs before the call completes.
     @FunctionalInterface
     public interface CallObserver {
         void onEnd(Attempt attempt);
     }
 
-    /// One of the attempts of a call.
+    /// One attempt of a call.
     ///
     /// @param method the gRPC method, such as `etcdserverpb.KV/Put`
-    /// @param time until the member answered, or the client gave up
-    /// @param failure empty if the member answered
+    /// @param time the latency until the member responded, or the client gave up
+    /// @param failure empty if the attempt succeeded
     public record Attempt(
             String method, Endpoint member, Duration time, Optional<FailureReason> failure) {}
 
-    /// The name and the password of a user. The client logs in by itself.
+    /// A user name and password. The client logs in, and renews its token, automatically.
     public record Login(String user, String password) {
         /// @throws IllegalArgumentException if the name is empty
         public Login {
             if (user.isEmpty()) {
-                throw new IllegalArgumentException("the name of a user is empty");
+                throw new IllegalArgumentException("the user name is empty");
             }
         }
 
-        /// Does not show the password.
+        /// Omits the password.
         @Override
         public String toString() {
-            return "Login of " + user;
+            return "Login for " + user;
         }
     }
 
@@ -64,16 +65,16 @@ public record ClientOptions(
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty() || endpoints.size() > ENDPOINTS_MAX) {
             throw new IllegalArgumentException(
-                    "%d endpoints: 1 to %d make sense".formatted(endpoints.size(), ENDPOINTS_MAX));
+                    "%d endpoints: expected 1 to %d".formatted(endpoints.size(), ENDPOINTS_MAX));
         }
         if (timeout.toNanos() <= 0 || attemptTimeout.toNanos() <= 0) {
             throw new IllegalArgumentException(
-                    "a timeout of %s and %s for each try: both must be positive"
+                    "timeout %s and attempt timeout %s must be positive"
                             .formatted(timeout, attemptTimeout));
         }
     }
 
-    /// The defaults: 10 s for a call, 3 s for an attempt.
+    /// The default options: a timeout of 10 s per call and 3 s per attempt, and no TLS.
     ///
     /// @param endpoints such as `127.0.0.1:2379`
     public static ClientOptions of(String... endpoints) {
@@ -103,7 +104,7 @@ public record ClientOptions(
                 observer);
     }
 
-    /// A copy with another time for each attempt.
+    /// A copy with a different timeout per attempt.
     public ClientOptions withAttemptTimeout(Duration attemptTimeout) {
         return new ClientOptions(
                 endpoints,
@@ -117,7 +118,7 @@ public record ClientOptions(
                 observer);
     }
 
-    /// A copy with other limits.
+    /// A copy with different limits.
     public ClientOptions withLimits(ClientLimits limits) {
         return new ClientOptions(
                 endpoints,
@@ -131,7 +132,7 @@ public record ClientOptions(
                 observer);
     }
 
-    /// A copy with another protection of connections.
+    /// A copy with different transport security.
     public ClientOptions withSecurity(ConnectionSecurity security) {
         return new ClientOptions(
                 endpoints,
@@ -159,7 +160,7 @@ public record ClientOptions(
                 observer);
     }
 
-    /// A copy for a user.
+    /// A copy that authenticates as this user.
     public ClientOptions withLogin(@Nullable Login login) {
         return new ClientOptions(
                 endpoints,
@@ -173,7 +174,7 @@ public record ClientOptions(
                 observer);
     }
 
-    /// A copy with another observer.
+    /// A copy with a different observer.
     public ClientOptions withObserver(CallObserver observer) {
         return new ClientOptions(
                 endpoints,

@@ -6,8 +6,7 @@ import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.Compare.CompareResult;
 import io.balsa.wire.etcd.Compare.CompareTarget;
 
-/// What has to be true of a key, or of all keys in a range, for a [Transaction] to make its
-/// changes.
+/// A guard of a [Transaction], on a key or on all keys in a range; etcd's `Compare`. Immutable.
 public final class Condition {
     private final Compare compare;
 
@@ -15,7 +14,7 @@ public final class Condition {
         this.compare = compare;
     }
 
-    /// What of a key to compare with a number. All are 0 for a key that does not exist.
+    /// The numeric attribute of a key to compare. All are 0 for a key that does not exist.
     public enum Attribute {
         VERSION,
         CREATE_REVISION,
@@ -23,7 +22,7 @@ public final class Condition {
         LEASE
     }
 
-    /// How the key has to relate to what is given.
+    /// The comparison operator. The key is its left operand.
     public enum Relation {
         EQUAL,
         NOT_EQUAL,
@@ -60,17 +59,17 @@ public final class Condition {
         return compareValue(KeyRange.of(key), Relation.EQUAL, value);
     }
 
-    /// The key is as somebody has read it: nobody has written or deleted it since.
+    /// The key has not been modified or deleted since it was read.
     public static Condition unchanged(KeyValue read) {
         return unchangedSince(read.key(), read.modRevision());
     }
 
-    /// The latest write of the key was at this revision; 0 if it must not exist.
+    /// The key was last modified at this revision; 0 if it must not exist.
     public static Condition unchangedSince(ByteString key, long modRevision) {
         return compare(KeyRange.of(key), Attribute.MOD_REVISION, Relation.EQUAL, modRevision);
     }
 
-    /// Whether a number of each key in the range relates to another one.
+    /// Compares an attribute of each key in the range with a number.
     public static Condition compare(
             KeyRange keys, Attribute attribute, Relation relation, long number) {
         var compare = begin(keys, relation);
@@ -84,8 +83,8 @@ public final class Condition {
         return new Condition(compare.build());
     }
 
-    /// Whether the value of each key in the range relates to another one. A key that does not exist
-    /// never does.
+    /// Compares the value of each key in the range with a given value. Always false for a key that
+    /// does not exist.
     public static Condition compareValue(KeyRange keys, Relation relation, ByteString value) {
         return new Condition(
                 begin(keys, relation).setTarget(CompareTarget.VALUE).setValue(value).build());

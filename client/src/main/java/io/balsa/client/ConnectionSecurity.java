@@ -5,18 +5,18 @@ import io.grpc.ManagedChannelBuilder;
 
 import java.util.function.Supplier;
 
-/// How connections are protected.
+/// The transport security of a client's connections.
 public sealed interface ConnectionSecurity {
     /// Not encrypted: for loopback and trusted networks.
     record Plaintext() implements ConnectionSecurity {}
 
-    /// TLS. A member must show a certificate for the host name in its endpoint, signed by an
-    /// authority in `credentials`. If `credentials` contain a certificate, the client shows it.
+    /// TLS. A member must present a certificate for the host name in its endpoint, signed by a CA
+    /// in `credentials`. If `credentials` contain a client certificate, the client presents it.
     ///
     /// @param credentials must stay open as long as the client; the caller closes them
     record Tls(Credentials credentials) implements ConnectionSecurity {}
 
-    /// No connections: the member runs in this process, and passes on what is for others.
+    /// No network connection: the member runs in this process, and forwards requests to its peers.
     ///
     /// @param channel opens a gRPC channel to the member
     record InProcess(Supplier<? extends ManagedChannelBuilder<?>> channel)

@@ -4,11 +4,12 @@ import io.balsa.client.call.CallRequest.Target;
 
 /// What a read guarantees.
 public enum Consistency {
-    /// Sees every write that was answered before, by any member.
+    /// Sees every write that was acknowledged before the read began, by any member.
     LINEARIZABLE,
-    /// The same guarantee. The members are asked in turn, which takes load off the leader.
+    /// Also linearizable, but sent to the members round-robin, which takes load off the leader.
     FOLLOWER,
-    /// Sees what the asked member has applied, which may be out of date. Works without a leader.
+    /// Sees what the contacted member has applied, which may be stale. Works without a leader. etcd
+    /// calls this serializable.
     LOCAL;
 
     io.balsa.wire.v1.Consistency onWire() {

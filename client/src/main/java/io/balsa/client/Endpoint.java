@@ -1,19 +1,19 @@
 package io.balsa.client;
 
-/// Where a member listens for clients. Prints as `host:port`, with brackets around an IPv6 address.
+/// A member's client address. Prints as `host:port`, with brackets around an IPv6 address.
 ///
 /// @param host a name, or an address without brackets
 public record Endpoint(String host, int port) {
     private static final int PORT_MAX = 65_535;
     private static final String SCHEME = "http://";
 
-    /// Reads `host:port` or `http://host:port`.
+    /// Parses `host:port` or `http://host:port`.
     ///
-    /// @throws IllegalArgumentException if it is neither; the message says so
+    /// @throws IllegalArgumentException if the text has neither form
     public static Endpoint parse(String text) {
         if (text.startsWith("https://")) {
             throw new IllegalArgumentException(
-                    "%s: leave out https://, because TLS is configured separately".formatted(text));
+                    "%s: omit https://, because TLS is configured separately".formatted(text));
         }
         var address = text.startsWith(SCHEME) ? text.substring(SCHEME.length()) : text;
         var colon = address.lastIndexOf(':');

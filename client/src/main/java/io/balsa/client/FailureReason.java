@@ -2,55 +2,56 @@ package io.balsa.client;
 
 /// Why a call failed.
 public enum FailureReason {
-    /// The request is invalid, and repeating it does not help.
+    /// The request is invalid; retrying does not help.
     INVALID,
     /// The member requires a login, an admin token or a certificate; the message says which.
     UNAUTHENTICATED,
-    /// The member no longer accepts the client's login. The client logs in again.
+    /// The client's token has expired or was invalidated. The client logs in again.
     LOGIN_EXPIRED,
-    /// The user may not do this.
+    /// The user lacks the required permission.
     PERMISSION_DENIED,
-    /// The group has no such member.
+    /// The cluster has no such member.
     UNKNOWN_MEMBER,
     /// The request needs something that does not exist, such as a lease.
     NOT_FOUND,
     /// No member could be reached.
     UNREACHABLE,
-    /// No leader is known, or the leader changed before it had decided.
+    /// No leader is known, or the leader changed before the request was committed.
     NO_LEADER,
-    /// Only the leader can do this, and the asked member does not lead.
+    /// The request requires the leader, and the contacted member is not the leader.
     NOT_LEADER,
-    /// The asked members belong to no group, or no longer do.
+    /// The contacted members do not belong to a cluster, or were removed from it.
     NOT_A_MEMBER,
-    /// A limit of the client or the group is reached. It may work later.
+    /// A limit of the client or the cluster was reached. A later retry may succeed.
     OVERLOADED,
     /// The leader's disk is full. Reads still work.
     DISK_FULL,
     /// The store has reached its quota. Reads and deletes still work.
     STORE_FULL,
-    /// The request or answer is larger than the group or client allows.
+    /// The request or response is larger than the cluster or client allows.
     TOO_LARGE,
-    /// There was no answer within the deadline. The cause is the most useful answer of a member.
+    /// The call timed out. The cause is the most informative error from a member.
     TIMED_OUT,
     /// The member is shutting down or has failed.
     STOPPED,
-    /// The store has forgotten the client's session. The next write opens a new one.
+    /// The store has evicted the client's session. The next write opens a new one.
     SESSION_LOST,
-    /// The group refuses the change now; the message says what to do.
+    /// The cluster rejected the membership or leadership change; the message says what to do.
     CHANGE_REJECTED,
-    /// The member already belongs to a group.
+    /// The member already belongs to a cluster.
     ALREADY_INITIALIZED,
     /// The requested revision was compacted.
     COMPACTED,
-    /// The member does not know this kind of request: it is one of etcd, or the endpoint is not the
+    /// The server does not implement this call: it is an etcd member, or the endpoint is not the
     /// client port.
     UNSUPPORTED,
     /// The client was closed, or the calling thread was interrupted.
     CLOSED,
-    /// A bug in the member, or the endpoint is not a Balsa member. Its log says more.
+    /// An internal error in the member, or the endpoint is not a Balsa member. See the member's
+    /// log.
     INTERNAL;
 
-    /// May the same call succeed soon, after waiting or at another member?
+    /// Whether a retry may succeed soon, after a backoff or on another member.
     public boolean isTransient() {
         return switch (this) {
             case UNREACHABLE,

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// A lease that the client renews after each third of its TTL, until it is closed or lost.
+/// A lease that the client renews every third of its TTL, until it is closed or lost. Thread-safe.
 ///
-/// Its state is known without asking anybody. The client counts from the moment at which it sent
-/// the last renewal that was answered, and members count from a later one. So the holder knows that
-/// the lease is lost before the group ends it. This needs a clock that goes on: while a machine is
-/// suspended, it stands still.
+/// Its state is computed locally. The client measures the TTL from when it sent the last
+/// acknowledged renewal, and the cluster from a later instant, so the holder considers the lease
+/// lost before the cluster expires it. This assumes that the monotonic clock keeps running, which
+/// it does not while the machine is suspended.
 public final class KeptLease implements AutoCloseable {
     private final long id;
     private final AsyncLeases leases;
@@ -24,7 +24,7 @@ public final class KeptLease implements AutoCloseable {
     private final CompletableFuture<KeptLease> begin = new CompletableFuture<>();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private long renewedAt;
     private long ttlNanos;
     private boolean hasBegun;
@@ -33,7 +33,7 @@ public final class KeptLease implements AutoCloseable {
     private LeaseState told = LeaseState.HELD;
     private boolean isTelling;
 
-    /// @param patience how long the first renewal may take
+    /// @param timeout the timeout of the first renewal
     KeptLease(long id, AsyncLeases leases, Duration patience, Consumer<LeaseState> listener) {
         this.id = id;
         this.leases = leases;
@@ -43,17 +43,17 @@ public final class KeptLease implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// The id of the lease, for puts.
+    /// The lease id, for attaching keys.
     public long id() {
         return id;
     }
 
-    /// How long it lives after each renewal.
+    /// The granted time to live.
     public synchronized Duration ttl() {
         return Duration.ofNanos(ttlNanos);
     }
 
-    /// What is known of the lease now.
+    /// The current state, by the local clock.
     public synchronized LeaseState state() {
         var age = runtime.nanoTime() - renewedAt;
         if (isOver || age >= lostAge()) {
@@ -67,19 +67,19 @@ public final class KeptLease implements AutoCloseable {
         return ttlNanos / 3 * 2;
     }
 
-    /// The last tenth is for clocks that run at different speeds, and for the holder to stop.
+    /// The last tenth is a margin for clock drift, and for the holder to stop.
     private long lostAge() {
         return ttlNanos / 10 * 9;
     }
 
-    /// Completes with nothing when the lease is closed, and with a [CallFailure] when it is lost.
-    /// Of [FailureReason#NOT_FOUND] it is when the group has ended the lease, of
-    /// [FailureReason#TIMED_OUT] when no member renewed it in time.
+    /// Completes normally when the lease is closed, and with a [CallFailure] when it is lost. The
+    /// reason is [FailureReason#NOT_FOUND] if the lease expired or was revoked, and
+    /// [FailureReason#TIMED_OUT] if it could not be renewed in time.
     public CompletableFuture<Void> end() {
         return end.copy();
     }
 
-    /// Stops renewing the lease. It ends when its time is over, unless somebody else renews it.
+    /// Stops renewing the lease without revoking it. It expires unless another client renews it.
     public void stop() {
         synchronized (this) {
             isOver = true;
@@ -88,8 +88,8 @@ public final class KeptLease implements AutoCloseable {
         end.complete(null);
     }
 
-    /// Revokes the lease, which deletes its keys. If no member answers within the client's
-    /// deadline, the lease ends when its time is over.
+    /// Revokes the lease, which deletes its keys. If that call times out, the lease is left to
+    /// expire.
     @Override
     public void close() {
         var wasHeld = state() != LeaseState.LOST;
@@ -98,7 +98,7 @@ public final class KeptLease implements AutoCloseable {
             try {
                 Results.ignore(BlockingCalls.change(leases.revoke(id)));
             } catch (CallFailure ignored) {
-                // Nobody renews it any more.
+                // It is no longer renewed, so it will expire.
             }
         }
     }
@@ -108,7 +108,7 @@ public final class KeptLease implements AutoCloseable {
         return begin;
     }
 
-    /// Is it closed, or lost and its holder knows why?
+    /// Whether it is closed, or lost with a known reason.
     synchronized boolean isOver() {
         return isOver;
     }
@@ -122,23 +122,24 @@ public final class KeptLease implements AutoCloseable {
         return hasBegun ? renewedAt + ttlNanos / 3 - runtime.nanoTime() : 0;
     }
 
-    /// The time until the state changes if nobody renews the lease.
+    /// The time until the state changes if there is no renewal.
     synchronized long nanosUntilChange() {
         var age = runtime.nanoTime() - renewedAt;
         return (age < doubtAge() ? doubtAge() : lostAge()) - age;
     }
 
-    /// A member has renewed it. Does nothing if it is lost already.
+    /// Records a successful renewal. Does nothing if the lease is already lost.
     ///
-    /// @param sentAt when the renewal was sent, by the clock of the client
+    /// @param sentAt when the renewal was sent, by the client's clock
     void renewed(long sentAt, Duration ttl) {
         synchronized (this) {
             if (state() == LeaseState.LOST) {
                 return;
             }
-            if (!hasBegun || sentAt - renewedAt > 0) { // Answers of two members may cross.
+            if (!hasBegun
+                    || sentAt - renewedAt > 0) { // Responses from two members may be reordered.
                 renewedAt = sentAt;
-                // etcd's service counts in whole seconds, but the lease is as it was granted.
+                // etcd's service reports whole seconds, so keep the TTL that was granted.
                 ttlNanos = hasBegun ? ttlNanos : ttl.toNanos();
             }
             hasBegun = true;
@@ -147,7 +148,7 @@ public final class KeptLease implements AutoCloseable {
         tell();
     }
 
-    /// It is lost for this reason, unless it has ended before.
+    /// Marks the lease as lost, unless it has already ended.
     void lose(CallFailure why) {
         synchronized (this) {
             if (isOver) {
@@ -160,8 +161,8 @@ public final class KeptLease implements AutoCloseable {
         tell();
     }
 
-    /// Tells the listener what it does not know yet. A slow one misses states, but never the
-    /// latest.
+    /// Notifies the listener of a state change. A slow listener misses intermediate states, but
+    /// never the latest.
     void tell() {
         synchronized (this) {
             if (isTelling || !hasBegun || (told == state() && loss == null)) {
@@ -169,7 +170,7 @@ public final class KeptLease implements AutoCloseable {
             }
             isTelling = true;
         }
-        runtime.start(this::tellAll); // Listeners may block, but renewals must go on.
+        runtime.start(this::tellAll); // Listeners may block, but must not delay renewals.
     }
 
     private void tellAll() {

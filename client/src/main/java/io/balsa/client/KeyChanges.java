@@ -6,16 +6,17 @@ import io.balsa.wire.etcd.WatchResponse;
 import java.util.List;
 import java.util.Optional;
 
-/// Changes of watched keys.
+/// A batch of watch events, or a progress notification if it is empty.
 ///
-/// @param revision the watch has shown every change up to this one
-/// @param changes in the order of revisions; all those of a revision together
+/// @param revision the watch has delivered every change up to this revision
+/// @param changes in revision order; a revision is never split across batches
 public record KeyChanges(long revision, List<Change> changes) {
-    /// What happened to a key.
+    /// A put or delete event.
     ///
-    /// @param current the key after the change. If it was deleted, this has only the key, and as
-    ///   `modRevision` the revision of the deletion
-    /// @param previous the key before the change, if the query asked for it and there was one
+    /// @param current the key-value after the change. For a deletion it has only the key, and the
+    ///   revision of the deletion as `modRevision`
+    /// @param previous the key-value before the change, if the query requested it and the key
+    ///   existed
     public record Change(KeyValue current, Optional<KeyValue> previous) {
         static Change of(Event event) {
             return new Change(
@@ -25,7 +26,7 @@ public record KeyChanges(long revision, List<Change> changes) {
                             : Optional.empty());
         }
 
-        /// Was the key deleted, and not written?
+        /// Whether this is a delete rather than a put.
         public boolean isDeletion() {
             return current.version() == 0;
         }

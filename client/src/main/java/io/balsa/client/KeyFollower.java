@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Shows the keys of a range as they are, and then every change.
+/// Lists and watches a range: delivers a snapshot of its keys, and then every change. Thread-safe.
 ///
-/// It goes on through everything that passes: members that go one by one, all of them for a while,
-/// or a compaction of changes that it has not seen yet. After a compaction it begins again with the
-/// keys as they are then.
+/// It recovers from all transient failures: members that fail one by one, a temporary outage of the
+/// whole cluster, or a compaction of changes that it has not seen yet. After such a compaction it
+/// starts over with a new snapshot.
 public final class KeyFollower implements AutoCloseable {
-    /// Keys that are read with one request.
+    /// The number of keys per range request.
     private static final int PAGE_KEYS = 2_000;
 
     private final AsyncKeys keys;
@@ -26,17 +26,17 @@ public final class KeyFollower implements AutoCloseable {
     private final CompletableFuture<Void> begin = new CompletableFuture<>();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private @Nullable KeyWatch watch;
     private int failedTries;
 
-    /// Is told by one thread at a time. It may block; the next changes then wait.
+    /// Called by one thread at a time. It may block, which delays later changes.
     public interface Listener {
-        /// The keys as they are at a revision: first of all, and again when changes were compacted
-        /// before they could be shown. Forget what was shown before.
+        /// All keys at a revision: called first, and again whenever undelivered changes were
+        /// compacted. Replaces all earlier state.
         void onSnapshot(List<KeyValue> keyValues, long revision);
 
-        /// What happened next.
+        /// The next changes after the snapshot.
         void onChanges(KeyChanges changes);
     }
 
@@ -48,7 +48,7 @@ public final class KeyFollower implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// Completes when the listener has its first copy.
+    /// Completes when the listener has received its first snapshot.
     static CompletableFuture<KeyFollower> start(
             AsyncKeys keys, CallContext callContext, KeyRange range, Listener listener) {
         var follower = new KeyFollower(keys, callContext, range, listener);
@@ -56,14 +56,12 @@ public final class KeyFollower implements AutoCloseable {
         return follower.begin.thenApply(nothing -> follower);
     }
 
-    /// Completes when nothing more is shown: with nothing when it was closed, otherwise with the
-    /// reason.
+    /// Completes when delivery stops: normally if it was closed, otherwise with the failure.
     public CompletableFuture<Void> end() {
         return end.copy();
     }
 
-    /// Asks up to which revision there are no further changes. The answer is a [KeyChanges], which
-    /// may have none.
+    /// Requests a progress notification, which arrives as a [KeyChanges] that may be empty.
     public synchronized void requestProgress() {
         if (watch != null) {
             watch.requestProgress();
@@ -96,7 +94,7 @@ public final class KeyFollower implements AutoCloseable {
 
     private record Copy(List<KeyValue> keyValues, long revision) {}
 
-    /// Reads the rest, always at the revision of the first page.
+    /// Reads the remaining pages, all at the revision of the first.
     private CompletableFuture<Copy> page(KeyRange rest, long revision, List<KeyValue> keyValues) {
         return keys.range(RangeQuery.of(rest).at(revision).limit(PAGE_KEYS))
                 .thenCompose(page -> {
@@ -138,7 +136,8 @@ public final class KeyFollower implements AutoCloseable {
         }
     }
 
-    /// The first copy must be there within the client's deadline. Later, there is no limit.
+    /// The first snapshot must arrive within the client's timeout. After that, retries are
+    /// unlimited.
     private void onFailure(Throwable thrown) {
         var cause = FailureCauses.of(thrown);
         var passes =

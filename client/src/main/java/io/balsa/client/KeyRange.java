@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 /// @param end the first key after the range; empty for the one key `first`, a single zero byte for
 ///   all keys from `first` on
 public record KeyRange(ByteString first, ByteString end) {
-    /// Behind a key, it makes the next possible one.
+    /// Appended to a key, it gives the next possible key.
     static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private static final int BYTE_MAX = 0xff;

@@ -2,12 +2,12 @@ package io.balsa.client;
 
 import com.google.protobuf.ByteString;
 
-/// A key with its value, as it was at some revision.
+/// A key with its value and metadata at some revision.
 ///
 /// @param createRevision the revision of the write that created the key
 /// @param modRevision the revision of its latest write
-/// @param version how many times it was written since it was created; 0 if it was just deleted
-/// @param lease the id of the lease that it is deleted with; 0 for none
+/// @param version the number of writes since it was created; 0 in a delete event
+/// @param lease the id of the attached lease; 0 for none
 public record KeyValue(
         ByteString key,
         ByteString value,
@@ -56,14 +56,14 @@ public record KeyValue(
         return bytes.toStringUtf8();
     }
 
-    /// The bytes of a text in UTF-8.
+    /// Encodes text as UTF-8.
     ///
-    /// @throws IllegalArgumentException if it contains half of a surrogate pair, which UTF-8 cannot
-    ///   express
+    /// @throws IllegalArgumentException if it contains an unpaired surrogate, which UTF-8 cannot
+    ///   represent
     static ByteString utf8(String text) {
         var bytes = ByteString.copyFromUtf8(text);
         if (!bytes.toStringUtf8().equals(text)) {
-            throw new IllegalArgumentException("half of a surrogate pair is not text");
+            throw new IllegalArgumentException("the text contains an unpaired surrogate");
         }
         return bytes;
     }

@@ -19,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Receives changes of keys: each change once, in the order of revisions, and all changes of a
-/// revision together.
+/// A watch on keys. It delivers each change exactly once, in revision order, and never splits a
+/// revision. Thread-safe.
 ///
-/// If it loses its member, or the member loses its leader, the watch continues at another member.
-/// The first member must answer within the client's deadline. After that, the watch retries without
-/// a limit.
+/// If its member fails or loses its leader, the watch resumes on another member. It must be
+/// established within the client's timeout. After that, it retries indefinitely.
 public final class KeyWatch implements AutoCloseable {
     private static final Target ANYONE = new Target.Anyone();
 
@@ -33,7 +32,7 @@ public final class KeyWatch implements AutoCloseable {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startNanos;
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private WatchQuery rest;
     private @Nullable ClientCall<WatchRequest, WatchResponse> call;
     private @Nullable StreamObserver<WatchRequest> requests;
@@ -54,15 +53,15 @@ public final class KeyWatch implements AutoCloseable {
         return watch;
     }
 
-    /// Ends when the watch does: with nothing when it was closed, otherwise with a [CallFailure].
-    /// Of [FailureReason#COMPACTED] it is when changes that would have to be shown next are no
-    /// longer known: then read the keys, and watch from the revision of that answer on.
+    /// Completes when the watch ends: normally if it was closed, otherwise with a [CallFailure]. On
+    /// [FailureReason#COMPACTED], the next changes are no longer stored: read the keys, and watch
+    /// from the revision after that response.
     public CompletableFuture<Void> end() {
         return end.copy();
     }
 
-    /// Asks up to which revision there are no further changes. There may be no answer if the watch
-    /// loses its member: then ask again.
+    /// Requests a progress notification. It may be lost if the watch fails over to another member;
+    /// request it again then.
     public synchronized void requestProgress() {
         if (requests == null || end.isDone()) {
             return;
@@ -71,7 +70,7 @@ public final class KeyWatch implements AutoCloseable {
         try {
             requests.onNext(WatchRequest.newBuilder().setProgressRequest(request).build());
         } catch (IllegalStateException lost) {
-            // It is on its way to another member.
+            // The watch is failing over to another member.
         }
     }
 
@@ -99,7 +98,7 @@ public final class KeyWatch implements AutoCloseable {
         }
     }
 
-    /// A member that is frozen or cut off gets no longer than for any other call.
+    /// A hung or partitioned member gets the same attempt timeout as for any other call.
     private synchronized void open(Endpoint endpoint) {
         if (end.isDone()) {
             return;
@@ -121,7 +120,7 @@ public final class KeyWatch implements AutoCloseable {
                         patience,
                         () -> {
                             if (!responses.hasAnswered) {
-                                opened.cancel("no answer in time", null);
+                                opened.cancel("timed out", null);
                             }
                         });
     }
@@ -130,9 +129,11 @@ public final class KeyWatch implements AutoCloseable {
         return rest;
     }
 
-    /// Whoever has seen a response goes on behind it.
+    /// Advances the resume revision past a delivered response.
     private synchronized void goOnBehind(WatchResponse response) {
-        if (!response.getCreated()) { // A member may accept a watch and then have no room for it.
+        if (!response
+                .getCreated()) { // A member may accept a watch and then reject it for lack of
+                                 // capacity.
             failedTries = 0;
         }
         hasBegun = true;
@@ -166,7 +167,7 @@ public final class KeyWatch implements AutoCloseable {
         }
     }
 
-    /// None before all members have been asked.
+    /// Zero until all members have been tried.
     private synchronized long delay() {
         failedTries++;
         var backoff = callContext.options().backoff();
@@ -193,7 +194,10 @@ public final class KeyWatch implements AutoCloseable {
                 return;
             }
             if (response.getCreated() && response.getCancelReason().startsWith("balsa: ")) {
-                cancel(response.getCancelReason()); // It has no room, so onError asks the next one.
+                cancel(
+                        response
+                                .getCancelReason()); // The member is at capacity, so onError tries
+                                                     // the next one.
                 return;
             }
             if (GrpcFailures.isLoginExpired(response.getCancelReason())) {
@@ -232,7 +236,7 @@ public final class KeyWatch implements AutoCloseable {
                             false)
                     : new CallFailure(
                             FailureReason.COMPACTED,
-                            "%s: changes before revision %d are no longer known: they are compacted"
+                            "%s: changes before revision %d have been compacted"
                                     .formatted(endpoint, compacted),
                             false);
         }
@@ -248,7 +252,7 @@ public final class KeyWatch implements AutoCloseable {
                     endpoint,
                     new CallFailure(
                             FailureReason.STOPPED,
-                            "%s: it ended the watch".formatted(endpoint),
+                            "%s: the member closed the watch".formatted(endpoint),
                             false));
         }
     }

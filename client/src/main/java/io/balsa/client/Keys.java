@@ -7,8 +7,8 @@ import io.balsa.client.call.BlockingCalls;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Like [AsyncKeys], but every method waits for the answer, and throws a [CallFailure] if there is
-/// none in time.
+/// The blocking form of [AsyncKeys]. Thread-safe. Every method throws a [CallFailure] if the call
+/// fails or times out.
 public final class Keys {
     private final AsyncKeys keys;
 
@@ -16,20 +16,20 @@ public final class Keys {
         this.keys = keys;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public Keys withTimeout(Duration deadline) {
         return new Keys(keys.withTimeout(deadline));
     }
 
-    /// Writes a text under a key, both as UTF-8. The answer contains the overwritten pair.
+    /// Writes a key and value, both encoded as UTF-8. The response contains the previous key-value.
     ///
-    /// @throws IllegalArgumentException when a text contains half of a surrogate pair, which UTF-8
-    ///   cannot express
+    /// @throws IllegalArgumentException if either contains an unpaired surrogate, which UTF-8
+    ///   cannot represent
     public KvResponse.Put put(String key, String value) {
         return put(key, value, 0);
     }
 
-    /// The same, for a key that is deleted when a lease ends.
+    /// Writes a key and attaches it to a lease.
     public KvResponse.Put put(String key, String value, long lease) {
         return put(KeyValue.utf8(key), KeyValue.utf8(value), lease);
     }
@@ -51,15 +51,15 @@ public final class Keys {
 
     /// Writes a key if it does not exist.
     ///
-    /// @return was it written?
+    /// @return whether it was written
     public boolean putIfAbsent(String key, String value) {
         return commit(Transaction.when(Condition.absent(key)).then(Operation.put(key, value)))
                 .succeeded();
     }
 
-    /// Writes a key if it has a certain value. It then belongs to no lease.
+    /// Writes a key if it has the expected value. This detaches it from its lease.
     ///
-    /// @return was it written?
+    /// @return whether it was written
     public boolean replace(String key, String expected, String update) {
         return commit(
                         Transaction.when(Condition.value(key, expected))
@@ -69,7 +69,7 @@ public final class Keys {
 
     /// Deletes a key.
     ///
-    /// @return was it there?
+    /// @return whether it existed
     public boolean delete(String key) {
         return delete(KeyRange.of(key)).count() > 0;
     }
@@ -101,7 +101,7 @@ public final class Keys {
         return get(key).map(KeyValue::text);
     }
 
-    /// All pairs in a range, linearizable.
+    /// Reads all keys in a range linearizably.
     public KvResponse.Page range(KeyRange keys) {
         return range(RangeQuery.of(keys));
     }

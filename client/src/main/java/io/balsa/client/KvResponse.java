@@ -10,15 +10,15 @@ import io.balsa.wire.etcd.TxnResponse;
 import java.util.List;
 import java.util.Optional;
 
-/// The store's answer to each kind of request.
+/// The responses to key-value requests.
 public sealed interface KvResponse {
-    /// Which member answered, and at which revision.
+    /// The response header.
     Origin origin();
 
-    /// Which member answered, and at which revision.
+    /// The response header: which member responded, and at which revision.
     ///
-    /// @param member the member that answered
-    /// @param term the term in which it was decided
+    /// @param member the id of the member that responded
+    /// @param term the Raft term in which the request was served
     /// @param revision the store's revision; each change has its own
     record Origin(long member, long term, long revision) {
         static Origin of(ResponseHeader header) {
@@ -26,9 +26,9 @@ public sealed interface KvResponse {
         }
     }
 
-    /// The answer to a put.
+    /// The response to a put.
     ///
-    /// @param previous the pair that was overwritten
+    /// @param previous the key-value that was overwritten
     record Put(Origin origin, Optional<KeyValue> previous) implements KvResponse {
         static Put of(PutResponse answer, Origin origin) {
             return new Put(
@@ -39,7 +39,7 @@ public sealed interface KvResponse {
         }
     }
 
-    /// The answer to a delete.
+    /// The response to a delete.
     ///
     /// @param count the number of deleted keys
     record Deleted(Origin origin, long count) implements KvResponse {
@@ -48,11 +48,11 @@ public sealed interface KvResponse {
         }
     }
 
-    /// The answer to a range query.
+    /// The response to a range query.
     ///
-    /// @param keyValues in the order of their keys, or as the query says
-    /// @param more are there more pairs than the limit allowed?
-    /// @param count all keys in the range, whatever the limit
+    /// @param keyValues in key order, or sorted as the query specifies
+    /// @param more whether the limit truncated the result
+    /// @param count the number of keys in the range, regardless of the limit
     record Page(Origin origin, List<KeyValue> keyValues, boolean more, long count)
             implements KvResponse {
         static Page of(RangeResponse answer, Origin origin) {
@@ -63,16 +63,16 @@ public sealed interface KvResponse {
                     answer.getCount());
         }
 
-        /// The first pair; empty if there is none.
+        /// The first key-value; empty if there is none.
         public Optional<KeyValue> first() {
             return keyValues.stream().findFirst();
         }
     }
 
-    /// The answer to a transaction.
+    /// The response to a transaction.
     ///
-    /// @param succeeded were the conditions true?
-    /// @param results one for each step that was carried out, in order
+    /// @param succeeded whether all conditions held
+    /// @param results one for each executed operation, in order
     record Committed(Origin origin, boolean succeeded, List<KvResponse> results)
             implements KvResponse {
         static Committed of(TxnResponse answer, Origin origin) {
@@ -91,20 +91,20 @@ public sealed interface KvResponse {
             };
         }
 
-        /// What the step at this place has read.
+        /// The result of the read operation at this index.
         ///
-        /// @throws ClassCastException if that step was no get or range
+        /// @throws ClassCastException if that operation was not a get or range
         public Page page(int step) {
             return (Page) results.get(step);
         }
     }
 
-    /// The answer to a compaction.
+    /// The response to a compaction.
     record Compacted(Origin origin) implements KvResponse {}
 
-    /// The answer to a request for the history of a key.
+    /// The response to a history request.
     ///
-    /// @param changes the key after each change, the latest first; a deletion has version 0
+    /// @param changes the key-value after each change, newest first; a deletion has version 0
     /// @param more whether there are earlier changes that can still be read
     record History(Origin origin, List<KeyValue> changes, boolean more) implements KvResponse {}
 }

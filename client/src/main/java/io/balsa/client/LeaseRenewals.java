@@ -27,14 +27,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/// Renews the kept leases of a client, all over one stream to the member that answers.
+/// Renews all of a client's kept leases over a single keep-alive stream.
 ///
-/// If that member does not answer in time, the next one is asked. There is time to ask four before
-/// a lease is lost. A task looks when the next renewal is due, as long as there are leases.
+/// If the member does not respond in time, the stream fails over to the next one. The timeouts
+/// leave time to try four members before a lease is lost. While there are leases, a timer task runs
+/// whenever a renewal or a state change is due.
 final class LeaseRenewals {
     private static final Target ANYONE = new Target.Anyone();
 
-    /// Leases that are due soon are renewed along with those that are due now.
+    /// Leases that are due soon are batched with those that are due now.
     private static final int SOON_SHARE = 30;
 
     private static final int ANSWER_SHARE = 6;
@@ -45,11 +46,11 @@ final class LeaseRenewals {
     private final ClientRuntime runtime;
     private final Map<Long, CompletableFuture<?>> revocations = new ConcurrentHashMap<>();
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private final Set<KeptLease> leases = new LinkedHashSet<>();
     private boolean isWoken;
 
-    /// When the next look is planned; null if none is.
+    /// When the next check is scheduled; null if none is.
     private @Nullable Long nextLook;
 
     private @Nullable Stream stream;
@@ -70,26 +71,27 @@ final class LeaseRenewals {
         wake();
     }
 
-    /// What others wait for shall reach a member, even if the client is closed at once.
+    /// Other clients may be waiting for this revocation, so it should be sent even if the client is
+    /// closed immediately.
     void finishBeforeClosing(long lease, CompletableFuture<?> revocation) {
         revocations.put(lease, revocation);
         Results.ignore(revocation.whenComplete((answer, thrown) -> revocations.remove(lease)));
     }
 
-    /// Waits a moment until the revocations in progress are answered.
+    /// Waits briefly for the revocations in flight.
     void finish() {
         var all =
                 CompletableFuture.allOf(revocations.values().toArray(CompletableFuture<?>[]::new));
         try {
             Results.ignore(all.exceptionally(thrown -> null).get(FINISH_NANOS_MAX, NANOSECONDS));
         } catch (TimeoutException | ExecutionException nobodyAnswers) {
-            // The leases end when their time is over.
+            // The leases are left to expire.
         } catch (InterruptedException hurry) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /// The client is being closed, and nobody renews its leases any more.
+    /// Marks all leases as lost, because the client is closing.
     synchronized void close() {
         var closed = new CallFailure(FailureReason.CLOSED, "the client was closed", false);
         leases.forEach(lease -> lease.lose(closed));
@@ -114,7 +116,7 @@ final class LeaseRenewals {
         }
     }
 
-    /// An earlier look that is planned will find out that it comes early.
+    /// If an earlier check is already scheduled, it will reschedule when it runs.
     private void lookAfter(long nanos) {
         var at = runtime.nanoTime() + nanos;
         if (nextLook == null || at - nextLook < 0) {
@@ -123,7 +125,7 @@ final class LeaseRenewals {
         }
     }
 
-    /// Does nothing if an earlier look has taken its place.
+    /// Does nothing if an earlier check has superseded this one.
     private synchronized void lookAt(long at) {
         if (nextLook != null && nextLook == at) {
             nextLook = null;
@@ -162,7 +164,7 @@ final class LeaseRenewals {
         return stream == null ? nanos : Math.min(nanos, stream.nanosUntilLate(patience));
     }
 
-    /// How long to wait for an answer, or before all members are asked again.
+    /// The timeout of a renewal, which also caps the backoff between rounds.
     private long patience() {
         var attempt = callContext.options().attemptTimeout().toNanos();
         return leases.stream()
@@ -195,7 +197,7 @@ final class LeaseRenewals {
         return new Stream(next == null ? callContext.endpointSelector().home() : next);
     }
 
-    /// The member still answers what it was asked, and then ends the stream.
+    /// Half-closes the stream. The member still responds to the renewals in flight.
     private void leaveStream() {
         var left = stream;
         stream = null;
@@ -204,8 +206,7 @@ final class LeaseRenewals {
         }
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // Others have been left, and their failures mean nothing.
+    @SuppressWarnings("ReferenceEquality") // Failures of abandoned streams are ignored.
     private synchronized void onFailure(Stream failed, CallFailure failure) {
         if (failed != stream) {
             return;
@@ -245,18 +246,20 @@ final class LeaseRenewals {
 
     private static CallFailure ended(long id, String who) {
         return new CallFailure(
-                FailureReason.NOT_FOUND, "%s: lease %016x has ended".formatted(who, id), false);
+                FailureReason.NOT_FOUND,
+                "%s: lease %016x has expired or was revoked".formatted(who, id),
+                false);
     }
 
     /// @param leases all with the same id
     private record Renewal(long sentAt, Set<KeptLease> leases) {}
 
-    /// Renewals at one member.
+    /// The keep-alive stream to one member.
     private final class Stream implements StreamObserver<LeaseKeepAliveResponse> {
         private final Endpoint endpoint;
         private final StreamObserver<LeaseKeepAliveRequest> requests;
 
-        /// What has no answer yet, by the id of the lease, the oldest first.
+        /// Renewals in flight by lease id, oldest first.
         private final Map<Long, Renewal> asked = new LinkedHashMap<>();
 
         Stream(Endpoint endpoint) {
@@ -316,7 +319,10 @@ final class LeaseRenewals {
 
         @Override
         public void onCompleted() {
-            onError(Status.UNAVAILABLE.withDescription("it ended the stream").asException());
+            onError(
+                    Status.UNAVAILABLE
+                            .withDescription("the member closed the stream")
+                            .asException());
         }
     }
 }

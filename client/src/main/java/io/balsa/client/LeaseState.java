@@ -2,12 +2,12 @@ package io.balsa.client;
 
 /// What the holder of a [KeptLease] knows about it, by its own clock.
 public enum LeaseState {
-    /// The lease is there, and was renewed in time.
+    /// The lease is valid and was renewed in time.
     HELD,
-    /// The lease is still there, but no member has renewed it for two thirds of its TTL. If that
-    /// goes on, it is lost soon: begin nothing that could not end before.
+    /// The lease is still valid, but has not been renewed for two thirds of its TTL. It will soon
+    /// be lost unless a renewal succeeds: do not start work that cannot finish before then.
     IN_DOUBT,
-    /// The lease has ended, or may end at any moment. Its keys are deleted then, and others may
-    /// take what they stood for. It stays lost.
+    /// The lease has expired, or may at any moment. Its keys are then deleted, and other clients
+    /// may acquire what it guarded. This state is final.
     LOST
 }

@@ -5,9 +5,9 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.List;
 
-/// A lease, as a member has described it.
+/// A lease as reported by a member.
 ///
-/// @param ttl how long it lives after each renewal
-/// @param remaining how long it lives if nobody renews it
-/// @param keys the keys that are deleted when it ends, if the request asked for them
+/// @param ttl the granted time to live
+/// @param remaining the time until it expires without a renewal
+/// @param keys the attached keys, if they were requested
 public record LeaseStatus(long id, Duration ttl, Duration remaining, List<ByteString> keys) {}

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Like [AsyncLeases], but every method waits for the answer, and throws a [CallFailure] if there
-/// is none in time.
+/// The blocking form of [AsyncLeases]. Thread-safe. Every method throws a [CallFailure] if the call
+/// fails or times out.
 public final class Leases {
     private final AsyncLeases leases;
 
@@ -18,7 +18,7 @@ public final class Leases {
         this.leases = leases;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public Leases withTimeout(Duration deadline) {
         return new Leases(leases.withTimeout(deadline));
     }
@@ -28,8 +28,8 @@ public final class Leases {
         return BlockingCalls.change(leases.grant(ttl));
     }
 
-    /// A new lease that is renewed until it is closed or lost. See [AsyncLeases#keepAlive(Duration,
-    /// Consumer)].
+    /// Grants a lease and keeps it alive until it is closed or lost. See
+    /// [AsyncLeases#keepAlive(Duration, Consumer)].
     public KeptLease keepAlive(Duration ttl) {
         return keepAlive(ttl, state -> {});
     }
@@ -44,7 +44,7 @@ public final class Leases {
         return await(leases.keepAlive(id, listener));
     }
 
-    /// If the thread is interrupted, nobody will hold the lease, so nobody may renew it either.
+    /// If the thread is interrupted, the lease has no holder, so it must not be renewed.
     private static KeptLease await(CompletableFuture<KeptLease> lease) {
         try {
             return BlockingCalls.change(lease);

@@ -6,7 +6,7 @@ import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
 
-/// A step of a [Transaction].
+/// An operation in a [Transaction]. Immutable.
 public final class Operation {
     private final RequestOp request;
 
@@ -14,20 +14,20 @@ public final class Operation {
         this.request = request.build();
     }
 
-    /// Writes a key that belongs to no lease.
+    /// Writes a key without a lease.
     public static Operation put(String key, String value) {
         return put(KeyValue.utf8(key), KeyValue.utf8(value), 0);
     }
 
-    /// Writes a key that is deleted when a lease ends.
+    /// Writes a key and attaches it to a lease.
     ///
-    /// @param lease the id of the lease; 0 for none
+    /// @param lease the lease id; 0 for none
     public static Operation put(ByteString key, ByteString value, long lease) {
         var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
         return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
     }
 
-    /// Writes a key that exists, and keeps its lease.
+    /// Updates an existing key and keeps its lease.
     public static Operation putKeepingLease(ByteString key, ByteString value) {
         var put = PutRequest.newBuilder().setKey(key).setValue(value).setIgnoreLease(true);
         return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
@@ -54,7 +54,7 @@ public final class Operation {
         return new Operation(RequestOp.newBuilder().setRequestRange(query.onWire()));
     }
 
-    /// Decides again.
+    /// Executes a nested transaction.
     public static Operation transaction(Transaction inner) {
         return new Operation(RequestOp.newBuilder().setRequestTxn(inner.onWire()));
     }

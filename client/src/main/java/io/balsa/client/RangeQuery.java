@@ -4,7 +4,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeRequest.SortOrder;
 import io.balsa.wire.etcd.RangeRequest.SortTarget;
 
-/// Which keys to read, and how. Each method returns a copy with one more wish.
+/// Which keys to read, and how. Immutable: each method returns a modified copy.
 public final class RangeQuery {
     private final RangeRequest request;
     private final Consistency consistency;
@@ -14,16 +14,16 @@ public final class RangeQuery {
         this.consistency = consistency;
     }
 
-    /// What the answer contains for each key.
+    /// What the response contains for each key.
     public enum Content {
         KEY_VALUES,
-        /// Pairs without their values.
+        /// Keys and metadata, without values.
         KEYS,
         /// Only the number of keys.
         COUNT
     }
 
-    /// What the answer is sorted by.
+    /// The sort key of the response.
     public enum SortBy {
         KEY,
         VALUE,
@@ -32,7 +32,7 @@ public final class RangeQuery {
         MOD_REVISION
     }
 
-    /// All pairs of this range as they are now, in the order of their keys, linearizable.
+    /// A linearizable read of all key-values in this range at the latest revision, in key order.
     public static RangeQuery of(KeyRange keys) {
         return new RangeQuery(
                 RangeRequest.newBuilder().setKey(keys.first()).setRangeEnd(keys.end()).build(),
@@ -43,23 +43,24 @@ public final class RangeQuery {
         return new RangeQuery(changed.build(), consistency);
     }
 
-    /// At most this many pairs; 0 for no limit.
+    /// Returns at most this many keys; 0 for no limit.
     ///
     /// @throws IllegalArgumentException if it is negative
     public RangeQuery limit(int limit) {
         if (limit < 0) {
-            throw new IllegalArgumentException("a limit of %d: 0 stands for none".formatted(limit));
+            throw new IllegalArgumentException(
+                    "invalid limit %d: use 0 for no limit".formatted(limit));
         }
         return with(request.toBuilder().setLimit(limit));
     }
 
-    /// The keys as they were at a revision that is not compacted; 0 for now.
+    /// Reads at this revision, which must not be compacted; 0 for the latest.
     ///
     /// @throws IllegalArgumentException if it is negative
     public RangeQuery at(long revision) {
         if (revision < 0) {
             throw new IllegalArgumentException(
-                    "a revision of %d: 0 stands for now".formatted(revision));
+                    "invalid revision %d: use 0 for the latest".formatted(revision));
         }
         return with(request.toBuilder().setRevision(revision));
     }
@@ -75,12 +76,12 @@ public final class RangeQuery {
         return new RangeQuery(request, consistency);
     }
 
-    /// The smallest first.
+    /// Sorts in ascending order.
     public RangeQuery ascending(SortBy by) {
         return sorted(by, SortOrder.ASCEND);
     }
 
-    /// The largest first.
+    /// Sorts in descending order.
     public RangeQuery descending(SortBy by) {
         return sorted(by, SortOrder.DESCEND);
     }
@@ -97,13 +98,12 @@ public final class RangeQuery {
         return with(request.toBuilder().setSortTarget(target).setSortOrder(order));
     }
 
-    /// Only keys that were created from one revision to another, both included; 0 for no limit.
+    /// Filters by create revision. Both bounds are inclusive; 0 means unbounded.
     public RangeQuery createdBetween(long first, long last) {
         return with(request.toBuilder().setMinCreateRevision(first).setMaxCreateRevision(last));
     }
 
-    /// Only keys whose latest write was from one revision to another, both included; 0 for no
-    /// limit.
+    /// Filters by mod revision. Both bounds are inclusive; 0 means unbounded.
     public RangeQuery modifiedBetween(long first, long last) {
         return with(request.toBuilder().setMinModRevision(first).setMaxModRevision(last));
     }

@@ -3,11 +3,10 @@ package io.balsa.client;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/// How long a client waits after it has tried every endpoint: a random part of a time that doubles
-/// with each round, so that clients do not all come back at once.
+/// Exponential backoff with jitter, applied each time the client has tried every endpoint.
 ///
-/// @param first the longest wait before the second round
-/// @param max the longest wait before any round
+/// @param first the maximum delay before the second round
+/// @param max the maximum delay before any round
 public record RetryBackoff(Duration first, Duration max) {
     private static final int DOUBLINGS_MAX = 20;
 
@@ -17,12 +16,14 @@ public record RetryBackoff(Duration first, Duration max) {
     public RetryBackoff {
         if (first.toNanos() <= 0 || max.compareTo(first) < 0) {
             throw new IllegalArgumentException(
-                    "a back-off of %s up to %s: the first must be positive, and not above the other"
+                    ("invalid backoff from %s to %s: the first delay must be positive"
+                                    + " and not above the maximum")
                             .formatted(first, max));
         }
     }
 
-    /// At least half of this round's time, so that a client never retries without a pause.
+    /// The delay in nanoseconds: at least half of this round's maximum, so that a client never
+    /// retries immediately.
     ///
     /// @param round 0 before the second round
     public long nanos(int round, RandomGenerator random) {

@@ -5,13 +5,14 @@ import io.balsa.wire.etcd.TxnRequest;
 
 import java.util.List;
 
-/// Steps that happen all together at one revision, or not at all.
+/// Operations that are applied atomically at one revision.
 ///
 ///     Transaction.when(Condition.value("stock", "3"), Condition.absent("order/7"))
 ///             .then(Operation.put("stock", "2"), Operation.put("order/7", "me"))
 ///             .otherwise(Operation.get("stock"))
 ///
-/// Each method returns a copy with more steps. Commit it with [Keys#commit] or [AsyncKeys#commit].
+/// Immutable: each method returns a copy with more operations. Commit it with [Keys#commit] or
+/// [AsyncKeys#commit].
 public final class Transaction {
     private final TxnRequest request;
 
@@ -19,7 +20,7 @@ public final class Transaction {
         this.request = request.build();
     }
 
-    /// Begins with the conditions, which must all be true.
+    /// Starts a transaction with conditions that must all hold.
     public static Transaction when(Condition... all) {
         var request = TxnRequest.newBuilder();
         for (var condition : all) {
@@ -28,12 +29,12 @@ public final class Transaction {
         return new Transaction(request);
     }
 
-    /// Steps without a condition.
+    /// An unconditional transaction.
     public static Transaction of(Operation... steps) {
         return when().then(steps);
     }
 
-    /// What to do if the conditions are true.
+    /// Adds operations to execute if the conditions hold.
     public Transaction then(Operation... steps) {
         var more = request.toBuilder();
         for (var step : steps) {
@@ -42,7 +43,7 @@ public final class Transaction {
         return new Transaction(more);
     }
 
-    /// What to do otherwise.
+    /// Adds operations to execute if a condition does not hold.
     public Transaction otherwise(Operation... steps) {
         var more = request.toBuilder();
         for (var step : steps) {
@@ -55,7 +56,7 @@ public final class Transaction {
         return request;
     }
 
-    /// Is there nothing that it could write?
+    /// Whether no branch contains a write.
     boolean isReadOnly() {
         return isReadOnly(request);
     }

@@ -9,9 +9,9 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 public record WatchQuery(KeyRange keys, long startRevision, Content content) {
     /// The parts of each change.
     public enum Content {
-        /// The key after the change.
+        /// The key-value after the change.
         CHANGE,
-        /// The key before the change as well.
+        /// Also the key-value before the change.
         CHANGE_AND_PREVIOUS
     }
 
@@ -20,12 +20,12 @@ public record WatchQuery(KeyRange keys, long startRevision, Content content) {
         return new WatchQuery(keys, 0, Content.CHANGE);
     }
 
-    /// The same, beginning with a revision.
+    /// A copy that starts at this revision.
     public WatchQuery from(long revision) {
         return new WatchQuery(keys, revision, content);
     }
 
-    /// The same, with the keys before each change.
+    /// A copy that includes the previous key-value of each change.
     public WatchQuery withPrevious() {
         return new WatchQuery(keys, startRevision, Content.CHANGE_AND_PREVIOUS);
     }

@@ -1,12 +1,12 @@
-/// A Java client of a Balsa group, with asynchronous and blocking methods.
+/// The Java client for Balsa and etcd, with asynchronous and blocking APIs.
 ///
-/// Start with [BalsaClient]. [Keys] and [AsyncKeys] read and write, [Leases] and [AsyncLeases] keep
-/// leases, [io.balsa.client.recipes.Recipes] has locks and elections, and
-/// [io.balsa.client.admin.Admin] manages the group. Requests and answers use the messages of
-/// `balsa.v1` in the module `wire`, where every field is explained.
+/// Start with [BalsaClient]. [Keys] and [AsyncKeys] read and write, [Leases] and [AsyncLeases]
+/// manage leases, [io.balsa.client.recipes.Recipes] has locks and elections, and
+/// [io.balsa.client.admin.Admin] administers the cluster. Admin requests and responses are the
+/// `balsa.v1` messages in `balsa-wire`, which documents every field.
 ///
-/// Every call has a deadline and ends with an answer or a [CallFailure]. `RetryingCall` shows how a
-/// call is retried, and `Session` how writes are applied once.
+/// Every call has a timeout and ends with a response or a [CallFailure]. `RetryingCall` implements
+/// retries, and `Session` exactly-once writes.
 @NullMarked
 package io.balsa.client;
 

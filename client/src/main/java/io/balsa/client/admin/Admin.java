@@ -17,17 +17,17 @@ import io.balsa.wire.v1.TransferResponse;
 import java.time.Duration;
 import java.util.List;
 
-/// Like [AsyncAdmin], but every method waits for the answer, and throws a [CallFailure] if there is
-/// none in time.
+/// The blocking form of [AsyncAdmin]. Thread-safe. Every method throws a [CallFailure] if the call
+/// fails or times out.
 public final class Admin {
     private final AsyncAdmin admin;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#admin].
+    /// Internal. Use [io.balsa.client.BalsaClient#admin].
     public Admin(AsyncAdmin admin) {
         this.admin = admin;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public Admin withTimeout(Duration deadline) {
         return new Admin(admin.withTimeout(deadline));
     }

@@ -31,30 +31,32 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Manages the group. Calls about one member go to that member. Changes go to the leader, which the
-/// client finds. The requests are those of `balsa.v1`, where each field is explained. With
-/// `expected`, a change is made only if the membership is still that one (compare-and-set).
+/// Asynchronous cluster administration. Thread-safe. Calls about one member go to that member.
+/// Changes go to the leader, which the client discovers. The requests are those of `balsa.v1`,
+/// which documents each field. With `expected`, a change is applied only if the membership has not
+/// changed (compare-and-set).
 ///
-/// It is no error to ask for a state that already exists. So the client repeats a change whose
-/// answer was lost. It fails with [CallFailure#mayHaveHappened] only if no member could say whether
-/// the change was made.
+/// Requesting a state that already exists succeeds, so changes are idempotent, and the client
+/// retries one whose response was lost. It fails with [CallFailure#mayHaveHappened] only if no
+/// member could tell whether the change was applied.
 public final class AsyncAdmin {
     private final CallContext callContext;
     private final Duration time;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#asyncAdmin].
+    /// Internal. Use [io.balsa.client.BalsaClient#asyncAdmin].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncAdmin(CallContext callContext, Duration time) {
         this.callContext = callContext;
         this.time = time;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public AsyncAdmin withTimeout(Duration deadline) {
         return new AsyncAdmin(callContext, deadline);
     }
 
-    /// The state of a member and its group. Sent once: if the member is down, this fails at once.
+    /// The status of a member and its cluster. Not retried: if the member is down, this fails
+    /// immediately.
     public CompletableFuture<MemberStatus> status(Endpoint member) {
         return one(
                 AdminServiceGrpc.getStatusMethod(),
@@ -63,15 +65,15 @@ public final class AsyncAdmin {
                 Repeat.NEVER);
     }
 
-    /// Passes the member's state to `listener`, now and after every change, until the watch is
-    /// closed or the member ends it. It has no deadline.
+    /// Delivers the member's status to `listener`, now and after every change, until either side
+    /// closes the watch. It has no timeout.
     public StatusWatch watch(Endpoint member, Consumer<MemberStatus> listener) {
         return StatusWatch.start(callContext.connections(), member, listener);
     }
 
-    /// Creates a group, on a member that belongs to none.
+    /// Bootstraps a cluster on a member that does not belong to one.
     ///
-    /// @param founders the first members, all of them voters; none means this member alone
+    /// @param initialVoters the initial members, all of them voters; empty for this member alone
     public CompletableFuture<Membership> init(Endpoint member, List<MemberAddress> founders) {
         return one(
                         AdminServiceGrpc.getInitMethod(),
@@ -86,7 +88,7 @@ public final class AsyncAdmin {
         return change(AdminServiceGrpc.getAddLearnerMethod(), request, request.getExpected());
     }
 
-    /// Gives learners a vote, each once it is up to date.
+    /// Promotes learners to voters, each once it has caught up.
     public CompletableFuture<Membership> promote(PromoteRequest request) {
         return change(AdminServiceGrpc.getPromoteMethod(), request, request.getExpected());
     }
@@ -96,23 +98,23 @@ public final class AsyncAdmin {
         return change(AdminServiceGrpc.getChangeMembershipMethod(), request, request.getExpected());
     }
 
-    /// Removes voters or learners. Their ids are never used again.
+    /// Removes voters or learners. Their ids are never reused.
     public CompletableFuture<Membership> remove(RemoveRequest request) {
         return change(AdminServiceGrpc.getRemoveMethod(), request, request.getExpected());
     }
 
-    /// Tells the group the new addresses of members. Start them there first.
+    /// Updates the peer addresses of members. Restart them at the new addresses first.
     public CompletableFuture<Membership> move(MoveRequest request) {
         return change(AdminServiceGrpc.getMoveMethod(), request, request.getExpected());
     }
 
-    /// Makes the most up to date of the other voters the leader. This is not repeated if it may
-    /// have happened, because the new leader would transfer leadership again.
+    /// Transfers leadership to the most up-to-date of the other voters. Not retried if it may have
+    /// succeeded, because the new leader would transfer leadership again.
     public CompletableFuture<TransferResponse> transfer() {
         return transfer(TransferRequest.getDefaultInstance(), Repeat.IF_NOT_DONE);
     }
 
-    /// Makes this voter the leader.
+    /// Transfers leadership to this voter.
     public CompletableFuture<TransferResponse> transfer(long member) {
         return transfer(
                 TransferRequest.newBuilder().setTo(member).build(),
@@ -126,7 +128,7 @@ public final class AsyncAdmin {
                 time);
     }
 
-    /// Lets this member take a snapshot now.
+    /// Triggers a Raft snapshot on this member.
     ///
     /// @return the last entry in the snapshot
     public CompletableFuture<EntryId> snapshot(Endpoint member) {
@@ -138,8 +140,8 @@ public final class AsyncAdmin {
                 .thenApply(SnapshotResponse::getSnapshot);
     }
 
-    /// Writes a snapshot of the whole store, as this member has it, to `to`. It can be restored as
-    /// a new cluster with `balsa snapshot restore`, or by etcd. It has no deadline.
+    /// Streams a snapshot of this member's whole store to `to`. It can be restored as a new cluster
+    /// with `balsa snapshot restore`, or by etcd. It has no timeout.
     public SnapshotDownload downloadSnapshot(Endpoint member, OutputStream to) {
         return SnapshotDownload.start(callContext.connections(), member, to);
     }
@@ -150,7 +152,7 @@ public final class AsyncAdmin {
                 new CallRequest<>(method, message, new Target.One(member), repeat), time);
     }
 
-    /// A repeated compare-and-set would be refused, as if the first attempt had failed.
+    /// A retried compare-and-set would be rejected, as if the first attempt had failed.
     private <Q> CompletableFuture<Membership> change(
             MethodDescriptor<Q, MembershipResponse> method, Q message, EntryId expected) {
         var repeat =

@@ -17,26 +17,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// What members of Balsa and of etcd say about themselves and their group. The answers are those of
-/// etcd's API. [AsyncAdmin] says more, and changes the group, but only with Balsa.
+/// Member status and member list through etcd's API, for both Balsa and etcd. Thread-safe.
+/// [AsyncAdmin] reports more and can change the cluster, but works only with Balsa.
 public final class AsyncMaintenance {
     private final CallContext callContext;
     private final Duration time;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#asyncMaintenance].
+    /// Internal. Use [io.balsa.client.BalsaClient#asyncMaintenance].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncMaintenance(CallContext callContext, Duration time) {
         this.callContext = callContext;
         this.time = time;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public AsyncMaintenance withTimeout(Duration deadline) {
         return new AsyncMaintenance(callContext, deadline);
     }
 
-    /// The version of a member, the size of its store, and whom it follows. Sent once: if the
-    /// member is down, this fails at once.
+    /// A member's version, store size and leader. Not retried: if the member is down, this fails
+    /// immediately.
     public CompletableFuture<StatusResponse> status(Endpoint member) {
         return callContext.call(
                 new CallRequest<>(
@@ -47,7 +47,7 @@ public final class AsyncMaintenance {
                 time);
     }
 
-    /// All members of the group, with their addresses.
+    /// All members of the cluster, with their addresses.
     public CompletableFuture<List<Member>> members() {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
         return callContext

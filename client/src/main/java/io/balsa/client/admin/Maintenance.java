@@ -9,17 +9,17 @@ import io.balsa.wire.etcd.StatusResponse;
 import java.time.Duration;
 import java.util.List;
 
-/// Like [AsyncMaintenance], but every method waits for the answer, and throws a [CallFailure] if
-/// there is none in time.
+/// The blocking form of [AsyncMaintenance]. Thread-safe. Every method throws a [CallFailure] if the
+/// call fails or times out.
 public final class Maintenance {
     private final AsyncMaintenance maintenance;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#maintenance].
+    /// Internal. Use [io.balsa.client.BalsaClient#maintenance].
     public Maintenance(AsyncMaintenance maintenance) {
         this.maintenance = maintenance;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public Maintenance withTimeout(Duration deadline) {
         return new Maintenance(maintenance.withTimeout(deadline));
     }

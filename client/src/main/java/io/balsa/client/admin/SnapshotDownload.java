@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 
-/// A snapshot of the store that a member is sending.
+/// A snapshot download in progress. Thread-safe.
 public final class SnapshotDownload {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private volatile long receivedBytes;
@@ -45,7 +45,8 @@ public final class SnapshotDownload {
             } catch (StatusRuntimeException failure) {
                 download.end.completeExceptionally(GrpcFailures.of(failure, member, false));
             } catch (IOException | RuntimeException failure) {
-                // Otherwise the member would wait for a while, and send nobody else a snapshot.
+                // Otherwise the member would wait for a timeout, and serve no other snapshot
+                // meanwhile.
                 call.cancel("the snapshot cannot be written", failure);
                 download.end.completeExceptionally(failure);
             }
@@ -53,18 +54,18 @@ public final class SnapshotDownload {
         return download;
     }
 
-    /// Completes when everything was written. Fails with a [CallFailure] if the member does not
-    /// send the rest, or with what writing threw.
+    /// Completes when the whole snapshot has been written. Fails with a [CallFailure] if the stream
+    /// breaks, or with the exception from the output stream.
     public CompletableFuture<Void> end() {
         return end.copy();
     }
 
-    /// How much has arrived, in bytes.
+    /// The number of bytes received so far.
     public long receivedBytes() {
         return receivedBytes;
     }
 
-    /// How much there is in all, in bytes; 0 until the first part has arrived.
+    /// The total size in bytes; 0 until the first chunk has arrived.
     public long bytes() {
         return receivedBytes + leftBytes;
     }

@@ -16,8 +16,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// A member whose state is being watched. A slow listener misses intermediate states, but never the
-/// latest one.
+/// A watch on a member's status. A slow listener misses intermediate states, but never the latest
+/// one.
 public final class StatusWatch implements AutoCloseable {
     private final ClientCall<WatchRequest, MemberStatus> call;
     private final CompletableFuture<Void> end;
@@ -40,7 +40,7 @@ public final class StatusWatch implements AutoCloseable {
     }
 
     /// Completes when the watch ends: normally if it was closed, with a [CallFailure] if the member
-    /// ended it or was lost.
+    /// closed it or the connection was lost.
     public CompletableFuture<Void> end() {
         return end.copy();
     }
@@ -69,7 +69,7 @@ public final class StatusWatch implements AutoCloseable {
             end.completeExceptionally(
                     new CallFailure(
                             FailureReason.STOPPED,
-                            "%s: it ended the watch".formatted(member),
+                            "%s: the member closed the watch".formatted(member),
                             false));
         }
     }

@@ -1,4 +1,4 @@
-/// Manages a group of Balsa: its members and their state. Start with
+/// Cluster administration: membership, leadership and member status. Start with
 /// [io.balsa.client.admin.AsyncAdmin].
 @NullMarked
 package io.balsa.client.admin;

@@ -6,20 +6,20 @@ import io.balsa.client.FailureReason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// Waits for answers.
+/// Blocks on the futures of calls.
 public final class BlockingCalls {
     private BlockingCalls() {}
 
-    /// Waits for the answer to a read.
+    /// Waits for the response to a read.
     ///
-    /// @throws CallFailure if there is none, or the thread was interrupted
+    /// @throws CallFailure if the call fails, or the thread is interrupted
     public static <T> T read(CompletableFuture<T> answer) {
         return await(answer, false);
     }
 
-    /// Waits for the answer to a change.
+    /// Waits for the response to a write.
     ///
-    /// @throws CallFailure if there is none, or the thread was interrupted
+    /// @throws CallFailure if the call fails, or the thread is interrupted
     public static <T> T change(CompletableFuture<T> answer) {
         return await(answer, true);
     }

@@ -10,10 +10,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// Shared by all calls of a client.
+/// The state shared by all calls of a client.
 ///
-/// @param room limits the calls in progress
-/// @param isOfEtcd have members answered that they have none of Balsa's own services?
+/// @param permits limits the calls in flight
+/// @param isEtcd whether the server has reported that it lacks Balsa's own services
 public record CallContext(
         ClientOptions options,
         ClientRuntime runtime,
@@ -35,16 +35,16 @@ public record CallContext(
                 new AtomicBoolean());
     }
 
-    /// Sends a request until a member answers it, or the time is up.
+    /// Sends a request, and retries it until it succeeds, fails permanently or times out.
     ///
-    /// @param time the time for all attempts together
+    /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> call(CallRequest<Q, A> request, Duration time) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(
                     new CallFailure(
                             FailureReason.OVERLOADED,
-                            ("%d calls are in progress, the most that this client allows: wait "
-                                            + "for some")
+                            ("too many calls in flight (client limit: %d): wait for some to"
+                                            + " complete")
                                     .formatted(options.limits().inFlightCallsMax()),
                             false));
         }
@@ -53,7 +53,8 @@ public record CallContext(
                 .whenComplete((answer, failure) -> room.release());
     }
 
-    /// Asks a service of Balsa, which counts in milliseconds, or where there is none that of etcd.
+    /// Calls Balsa's service, which has millisecond resolution, and falls back to etcd's if it is
+    /// not implemented.
     public <A> CompletableFuture<A> inMillis(
             Supplier<CompletableFuture<A>> balsa, Supplier<CompletableFuture<A>> etcd) {
         if (isOfEtcd.get()) {

@@ -6,23 +6,23 @@ import io.grpc.MethodDescriptor;
 
 import org.jspecify.annotations.Nullable;
 
-/// One gRPC call, and how it may be repeated.
+/// One gRPC call and its retry policy.
 ///
 /// @param method the gRPC method
 /// @param message the request, sent with every attempt
-/// @param once numbers a write, so that a group of Balsa applies it once; null for none
+/// @param once the session and serial number with which Balsa deduplicates a write; null for none
 public record CallRequest<Q, A>(
         MethodDescriptor<Q, A> method,
         Q message,
         Target target,
         Repeat repeat,
         @Nullable IdempotencyKey once) {
-    /// A request without a number.
+    /// A request without a session.
     public CallRequest(MethodDescriptor<Q, A> method, Q message, Target target, Repeat repeat) {
         this(method, message, target, repeat, null);
     }
 
-    /// A request that any member can answer.
+    /// A request that any member can serve.
     public static <Q, A> CallRequest<Q, A> anyone(
             MethodDescriptor<Q, A> method, Q message, Repeat repeat) {
         return new CallRequest<>(method, message, new Target.Anyone(), repeat);
@@ -30,10 +30,10 @@ public record CallRequest<Q, A>(
 
     /// Which member a call is for.
     public sealed interface Target {
-        /// Any member: the one that answered last, or the next one if it does not answer.
+        /// Any member: the one that responded last, or the next one if that fails.
         record Anyone() implements Target {}
 
-        /// The members in turn, except the known leader.
+        /// The members round-robin, except the known leader.
         record Followers() implements Target {}
 
         /// The leader.
@@ -43,24 +43,22 @@ public record CallRequest<Q, A>(
         record One(Endpoint endpoint) implements Target {}
     }
 
-    /// When a call may be repeated.
+    /// When a call may be retried.
     public enum Repeat {
-        /// Always: it changes nothing.
+        /// Always: it is read-only.
         READ,
-        /// Always: the group applies it once.
+        /// Always: the cluster deduplicates it.
         ONCE,
-        /// Always, but members may take longer: it is no error to ask for a state that already
-        /// exists.
+        /// Always, because it is idempotent, but with a longer attempt timeout.
         PATIENTLY,
-        /// Always, and a member may take as long as it wants: it answers when something has
-        /// happened.
+        /// Always, and without an attempt timeout: the member responds when an event occurs.
         ENDLESSLY,
-        /// Only if the last attempt was certainly not carried out.
+        /// Only if the last attempt was definitely not applied.
         IF_NOT_DONE,
         /// Never.
         NEVER;
 
-        /// May an attempt without an answer have been carried out?
+        /// Whether an attempt without a response may have been applied.
         boolean changes() {
             return this != READ && this != NEVER;
         }

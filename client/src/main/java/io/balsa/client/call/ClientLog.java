@@ -11,8 +11,8 @@ import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Decides what a client logs. An election or the restart of a member is no reason for a warning,
-/// and the number of lines does not grow with the number of calls.
+/// Decides what a client logs. An election or a member restart does not cause a warning, and the
+/// log volume does not grow with the number of calls.
 public final class ClientLog {
     /// Longer than an election takes.
     private static final long WARN_AFTER_NANOS = SECONDS.toNanos(10);
@@ -22,12 +22,13 @@ public final class ClientLog {
     /// Failures that are further apart do not belong to one outage.
     private static final long GAP_NANOS_MAX = SECONDS.toNanos(60);
 
-    /// Between two lines about the attempts at a member, and between two about leases.
+    /// The minimum interval between lines about attempts on one member, and between lines about
+    /// leases.
     private static final long PAUSE_NANOS = SECONDS.toNanos(1);
 
     private final ClientRuntime runtime;
 
-    /// No more than there are connections.
+    /// Bounded by the number of connections.
     private final Map<Endpoint, Failures> failures = new ConcurrentHashMap<>();
 
     /// Guarded by this.
@@ -38,7 +39,7 @@ public final class ClientLog {
         this.nextLossAt = runtime.nanoTime();
     }
 
-    /// An attempt at this member has failed.
+    /// Records a failed attempt on this member.
     void onFailure(Endpoint member, CallFailure failure) {
         if (failure.reason().isTransient()) {
             failures.computeIfAbsent(member, Failures::new).add(failure);
@@ -52,16 +53,16 @@ public final class ClientLog {
         }
     }
 
-    /// A lease has ended that its holder wanted to keep.
+    /// Records the loss of a lease that was being kept alive.
     public synchronized void onLeaseLost(CallFailure why) {
         var now = runtime.nanoTime();
         if (now - nextLossAt >= 0) {
             nextLossAt = now + PAUSE_NANOS;
-            runtime.log(Level.WARNING, "a lease is lost: " + why.getMessage());
+            runtime.log(Level.WARNING, "lease lost: " + why.getMessage());
         }
     }
 
-    /// Those of one member.
+    /// The failures of one member.
     private final class Failures {
         private final Endpoint member;
         private long nextDetailAt = runtime.nanoTime();
@@ -79,10 +80,10 @@ public final class ClientLog {
             var now = runtime.nanoTime();
             if (now - nextDetailAt >= 0) {
                 nextDetailAt = now + PAUSE_NANOS;
-                runtime.log(Level.DEBUG, "an attempt failed: " + failure.getMessage());
+                runtime.log(Level.DEBUG, "attempt failed: " + failure.getMessage());
             }
             if (failure.reason() == FailureReason.NOT_LEADER) {
-                return; // Nothing is wrong with a follower.
+                return; // A healthy follower responds this way.
             }
             if (!isFailing || now - lastAt > GAP_NANOS_MAX) {
                 isFailing = true;
@@ -95,14 +96,14 @@ public final class ClientLog {
                 var seconds = NANOSECONDS.toSeconds(now - firstAt);
                 runtime.log(
                         Level.WARNING,
-                        "a member has failed for %d s: %s"
+                        "member has been failing for %d s: %s"
                                 .formatted(seconds, failure.getMessage()));
             }
         }
 
         synchronized void end() {
             if (hasWarned) {
-                runtime.log(Level.INFO, "a member answers again: " + member);
+                runtime.log(Level.INFO, "member has recovered: " + member);
             }
             isFailing = false;
             hasWarned = false;

@@ -3,21 +3,21 @@ package io.balsa.client.call;
 import java.lang.System.Logger.Level;
 import java.util.random.RandomGenerator;
 
-/// The clock, the threads and the log of a client. Those of the process, unless a test replaces
-/// them: then everything that does not block its caller runs in simulated time.
+/// The clock, threads and log of a client. Tests replace them to run all non-blocking operations in
+/// simulated time.
 public interface ClientRuntime {
-    /// Nanoseconds since any moment. They never go back.
+    /// Monotonic time in nanoseconds, from an arbitrary origin.
     long nanoTime();
 
     /// Runs a task soon, on a thread that may block.
     void start(Runnable task);
 
-    /// Does the same after a time.
+    /// Runs a task after a delay, on a thread that may block.
     void startAfter(long nanos, Runnable task);
 
-    /// For pauses that differ from those of other clients.
+    /// The source of backoff jitter.
     RandomGenerator random();
 
-    /// Writes a line to the log, without waiting for it.
+    /// Logs a line asynchronously.
     void log(Level level, String line);
 }

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.RejectedExecutionException;
 
-/// Makes it harmless to use a call after its client was closed: to close a watch, or to return from
-/// its listener. gRPC hands that to the thread of the sockets, which has ended by then.
+/// Makes it safe to use a call after its client was closed, for example to close a watch or to
+/// return from its listener. gRPC submits these steps to the event loop, which has terminated by
+/// then.
 final class ClosedClientInterceptor implements ClientInterceptor {
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
@@ -44,7 +45,7 @@ final class ClosedClientInterceptor implements ClientInterceptor {
         try {
             step.run();
         } catch (RejectedExecutionException closed) {
-            // The call has ended with its connection, and its listener is told so.
+            // The call ended with its connection, and its listener is notified of that.
         }
     }
 }

@@ -20,15 +20,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// One connection to each member that was ever asked. Answers are handled on virtual threads, where
-/// they may block.
+/// One lazily opened connection per member. Responses are handled on worker threads, which may
+/// block.
 public final class Connections implements AutoCloseable {
-    /// Members that others named are asked, too, but not without a limit.
+    /// Bounds the connections, which include those to members discovered through leader hints.
     private static final int MEMBERS_MAX = 2 * ClientOptions.ENDPOINTS_MAX;
 
-    /// If a member sends nothing for this time during a call, it gets a ping. If it does not answer
-    /// that, the connection is closed. There is no other way to notice a member that is frozen or
-    /// cut off.
+    /// The keepalive interval. If a member sends nothing for this long during a call, it is pinged,
+    /// and the connection is closed if the ping times out. There is no other way to detect a hung
+    /// or partitioned member.
     private static final long QUIET_SECONDS_MAX = 10;
 
     private static final long ECHO_SECONDS_MAX = 5;
@@ -50,7 +50,7 @@ public final class Connections implements AutoCloseable {
                         : new SocketChannels(options.security());
     }
 
-    /// Can it ask members that are not among the endpoints?
+    /// Whether it can connect to members that are not among the endpoints.
     boolean reachesOthers() {
         return sockets != null;
     }
@@ -65,8 +65,8 @@ public final class Connections implements AutoCloseable {
         return open.computeIfAbsent(endpoint, this::connect);
     }
 
-    /// The same for a call that no other member can answer. If gRPC waits before it connects again,
-    /// which can take minutes, that ends now. So a member that is back is found by the next call.
+    /// The connection for a call that no other member can serve. Resets gRPC's reconnect backoff,
+    /// which can last minutes, so that the next call finds a member that has come back.
     public ManagedChannel toOnly(Endpoint endpoint) {
         var connection = to(endpoint);
         if (connection.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -75,13 +75,13 @@ public final class Connections implements AutoCloseable {
         return connection;
     }
 
-    /// Reconnects to unreachable members now. gRPC would otherwise wait longer than a client does.
+    /// Reconnects to unreachable members now. gRPC's own backoff is longer than the client's.
     public synchronized void hurry() {
         open.values().forEach(ManagedChannel::resetConnectBackoff);
     }
 
-    /// The client address of a member that another one named; null if nobody knows it, or there are
-    /// too many connections.
+    /// The client address of a member from a leader hint; null if it is unknown, or there are too
+    /// many connections.
     synchronized @Nullable Endpoint reachable(MemberAddress member) {
         if (!reachesOthers()) {
             return null;
@@ -123,7 +123,7 @@ public final class Connections implements AutoCloseable {
                 : requireNonNull(sockets).to(endpoint);
     }
 
-    /// Otherwise gRPC complains about threads that are gone while it ends its calls.
+    /// Otherwise gRPC logs errors about terminated threads while it closes its calls.
     private static void awaitEnd(List<ManagedChannel> closing) {
         var end = System.nanoTime() + CLOSE_NANOS_MAX;
         try {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Chooses which member to ask, and which one next.
+/// Chooses the member for the first attempt and for each retry.
 public final class EndpointSelector {
     private final List<Endpoint> endpoints;
     private final Connections connections;
@@ -32,8 +32,7 @@ public final class EndpointSelector {
         this.home = endpoints.get(0);
     }
 
-    /// How long to wait after so many failures in a row: not at all before every endpoint was
-    /// asked.
+    /// The backoff after this many consecutive failures; zero until every endpoint has been tried.
     public long pauseNanos(Target target, int failedTries, RetryBackoff backoff) {
         var round = round(target);
         return failedTries % round == 0
@@ -41,17 +40,17 @@ public final class EndpointSelector {
                 : 0;
     }
 
-    /// How many attempts it takes to ask every endpoint.
+    /// The number of attempts that it takes to try every endpoint.
     int round(Target target) {
         return target instanceof Target.One ? 1 : endpoints.size();
     }
 
-    /// The member that answered last; at the beginning the first endpoint.
+    /// The member that responded last; initially the first endpoint.
     public Endpoint home() {
         return home;
     }
 
-    /// The first member to ask, or null if the leader must be searched.
+    /// The first member to try, or null if the leader must be discovered.
     @Nullable Endpoint first(Target target) {
         if (target instanceof Target.One one) {
             return one.endpoint();
@@ -61,7 +60,7 @@ public final class EndpointSelector {
         return searchesLeader(target) ? leader : home;
     }
 
-    /// A member in the same process passes changes on to the leader.
+    /// An in-process member forwards changes to the leader.
     private boolean searchesLeader(Target target) {
         return target instanceof Target.Leader && connections.reachesOthers();
     }
@@ -75,8 +74,8 @@ public final class EndpointSelector {
         return endpoints.get(Math.floorMod(turn.getAndIncrement(), endpoints.size()));
     }
 
-    /// The next member to ask after a failure: the next endpoint, or the leader that the failure
-    /// names; null if the leader must be searched.
+    /// The member to try after a failure: the next endpoint, or the leader from the failure's hint;
+    /// null if the leader must be discovered.
     public @Nullable Endpoint next(Target target, Endpoint failed, CallFailure failure) {
         log.onFailure(failed, failure);
         if (target instanceof Target.One) {
@@ -94,7 +93,7 @@ public final class EndpointSelector {
                 : endpoints.get((endpoints.indexOf(failed) + 1) % endpoints.size());
     }
 
-    /// This member has answered.
+    /// Records a successful response from this member.
     public void answered(Target target, Endpoint endpoint) {
         log.onAnswer(endpoint);
         if (target instanceof Target.Anyone) {

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/// What a message of etcd means. Its status codes alone do not say enough.
+/// Classifies etcd's error messages. Its status codes alone are ambiguous.
 ///
-/// @param mayHaveHappened may a write with this answer have been applied?
+/// @param mayHaveHappened whether a write that got this error may have been applied
 record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
     static final String INVALID_TOKEN = "invalid auth token";
     static final String OLD_TOKEN = "revision of auth store is old";
@@ -34,7 +34,7 @@ record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
                             "authentication failed, invalid user ID or password",
                             FailureReason.UNAUTHENTICATED));
 
-    /// Null if the status alone says what it means.
+    /// Null if the status code is sufficient.
     static @Nullable EtcdFailure of(Status status) {
         var description = status.getDescription();
         if (description == null || !description.startsWith(PREFIX)) {

@@ -20,14 +20,12 @@ import java.util.concurrent.TimeoutException;
 
 /// Sends writes in the client's session, which the first write opens.
 ///
-/// If the store has forgotten the session, the client opens a new one. It sends the failed write
-/// again if that was certainly not applied. Otherwise the write fails, and says that it may have
-/// been applied.
+/// If the store has evicted the session, the client opens a new one. It retries the failed write if
+/// that was definitely not applied. Otherwise the write fails with [CallFailure#mayHaveHappened].
 ///
-/// Members of etcd know no sessions. There, a write is sent again only if it was certainly not
-/// applied.
+/// etcd has no sessions. There, a write is retried only if it was definitely not applied.
 public final class ExactlyOnceWriter {
-    /// Opening a session gets a little less time than the first write, so that the write can report
+    /// Opening a session times out slightly before the first write, so that the write can report
     /// why opening failed.
     private static final double OPENING_SHARE = 0.95;
 
@@ -42,7 +40,7 @@ public final class ExactlyOnceWriter {
 
     /// Sends a write.
     ///
-    /// @param time the time for all attempts together
+    /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> write(
             MethodDescriptor<Q, A> method, Q message, Duration time) {
         if (!room.tryAcquire()) {
@@ -76,7 +74,7 @@ public final class ExactlyOnceWriter {
             CompletableFuture<Session> session, Write<Q, A> write, Duration time) {
         var start = callContext.runtime().nanoTime();
         var opening = session.copy();
-        // With the whole deadline, the opening ends first, and says why.
+        // With the client's full timeout, opening times out first and reports the reason.
         if (!opening.isDone() && time.compareTo(callContext.options().timeout()) < 0) {
             callContext
                     .runtime()
@@ -116,7 +114,8 @@ public final class ExactlyOnceWriter {
         return session;
     }
 
-    @SuppressWarnings("ReferenceEquality") // This very session: others may have replaced it.
+    @SuppressWarnings(
+            "ReferenceEquality") // Compares identity: another write may have replaced the session.
     private synchronized void forget(CompletableFuture<Session> lost) {
         if (session == lost) {
             session = null;

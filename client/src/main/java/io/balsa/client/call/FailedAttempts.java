@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The latest refusal of each member. A call that is given up reports the most useful one: "no
+/// The latest failure of each member. A call that gives up reports the most informative one: "no
 /// leader is known" says more than "connection refused".
 final class FailedAttempts {
     private final int members;
     private final Map<Endpoint, CallFailure> last = new HashMap<>();
 
-    /// The failure of the search for a leader, which asks all members.
+    /// The failure of the leader search, which queries all members.
     private @Nullable CallFailure ofAll;
 
-    /// @param members how many members there are to ask
+    /// @param members the number of members to try
     FailedAttempts(int members) {
         this.members = members;
     }
@@ -34,12 +34,12 @@ final class FailedAttempts {
         ofAll = failure;
     }
 
-    /// Null if no member has refused.
+    /// Null if no attempt has failed.
     @Nullable CallFailure mostTelling() {
         return last.values().stream().max(comparingInt(FailedAttempts::weight)).orElse(ofAll);
     }
 
-    /// Is it impossible that any of the members can help?
+    /// Whether retrying cannot help on any member.
     boolean areFinal() {
         return last.isEmpty()
                 ? ofAll != null && ofAll.reason() == FailureReason.NOT_A_MEMBER

@@ -5,7 +5,7 @@ import io.balsa.client.FailureReason;
 
 import java.util.concurrent.CompletionException;
 
-/// Unwraps the exceptions with which futures fail when one depends on another.
+/// Unwraps the `CompletionException`s of dependent futures.
 public final class FailureCauses {
     private FailureCauses() {}
 
@@ -16,7 +16,7 @@ public final class FailureCauses {
                 : thrown;
     }
 
-    /// Did a call fail for this reason?
+    /// Whether this is a [CallFailure] with this reason.
     public static boolean isCall(Throwable thrown, FailureReason reason) {
         return of(thrown) instanceof CallFailure failure && failure.reason() == reason;
     }

@@ -29,9 +29,9 @@ public final class GrpcFailures {
 
     private GrpcFailures() {}
 
-    /// What a failed gRPC call means to the caller.
+    /// Classifies a failed gRPC call.
     ///
-    /// @param changes could the request have changed anything?
+    /// @param changes whether the request could have changed anything
     public static CallFailure of(Throwable thrown, Endpoint endpoint, boolean changes) {
         var status = Status.fromThrowable(thrown);
         var trailers = Status.trailersFromThrowable(thrown);
@@ -61,7 +61,7 @@ public final class GrpcFailures {
                 .at(endpoint);
     }
 
-    /// Does this message of a member say that it no longer accepts the client's token?
+    /// Whether this error message means that the client's token is no longer valid.
     public static boolean isLoginExpired(String message) {
         return message.endsWith(EtcdFailure.INVALID_TOKEN)
                 || message.endsWith(EtcdFailure.OLD_TOKEN);
@@ -69,16 +69,15 @@ public final class GrpcFailures {
 
     private static String silence(Status status, Endpoint endpoint, String words) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "%s: no answer in time".formatted(endpoint);
+            return "%s: timed out".formatted(endpoint);
         }
         if (isAnswerTooLarge(status)) {
-            return ("%s: the answer is larger than ClientLimits.responseBytesMax: ask for less at a"
-                            + " time")
+            return ("%s: the response is larger than ClientLimits.responseBytesMax:"
+                            + " request fewer keys")
                     .formatted(endpoint);
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return "%s: it does not support this call: is that its client port?"
-                    .formatted(endpoint);
+            return "%s: call not implemented: is that the client port?".formatted(endpoint);
         }
         var cause = status.getCause();
         if (cause instanceof UnknownHostException) {
@@ -91,7 +90,7 @@ public final class GrpcFailures {
             return words;
         }
         if (("" + cause.getMessage()).startsWith(NO_HTTP_2)) {
-            return "%s: it does not answer without TLS: does it need TLS?".formatted(endpoint);
+            return "%s: no HTTP/2 response in plaintext: does it require TLS?".formatted(endpoint);
         }
         return TlsFailures.explain(cause)
                 .map(why -> "%s: %s".formatted(endpoint, why))
@@ -147,14 +146,14 @@ public final class GrpcFailures {
         };
     }
 
-    /// The client's own gRPC refuses answers that are too large. All other exhausted resources
-    /// recover.
+    /// The client's own gRPC rejects oversized responses. All other exhausted resources are
+    /// transient.
     private static boolean isAnswerTooLarge(Status status) {
         return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && requireNonNullElse(status.getDescription(), "").contains("exceeds maximum size");
     }
 
-    /// A member refuses a message that is too large without an [ErrorDetail].
+    /// A member rejects an oversized message without an [ErrorDetail].
     private static boolean isRequestTooLarge(Status status) {
         return requireNonNullElse(status.getDescription(), "").startsWith("request is too large");
     }
@@ -164,7 +163,8 @@ public final class GrpcFailures {
         return status.getCause() instanceof IOException;
     }
 
-    /// Without an answer from the member, only a failed connection proves that nothing happened.
+    /// Without a response from the member, only a failure to connect proves that nothing was
+    /// applied.
     private static boolean mayHaveHappened(Status status) {
         return switch (status.getCode()) {
             case INVALID_ARGUMENT, UNIMPLEMENTED, UNAUTHENTICATED, PERMISSION_DENIED -> false;

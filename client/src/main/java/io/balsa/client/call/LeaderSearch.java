@@ -20,16 +20,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Finds the leader by asking all members at the same time.
+/// Finds the leader by querying all members concurrently.
 ///
-/// A member without a leader would keep a change waiting, perhaps in vain. So a change is sent only
-/// to a member that says that it leads.
+/// A member without a leader would queue a change, perhaps until it times out. So a change is sent
+/// only to a member that claims to be the leader.
 final class LeaderSearch {
     private final Connections connections;
     private final List<Endpoint> endpoints;
     private final CompletableFuture<Endpoint> result = new CompletableFuture<>();
 
-    /// Guards what follows. No monitor, because what waits for the result runs under it and may
+    /// Guards the fields below. Not a monitor, because callbacks of the result run under it and may
     /// block.
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -44,10 +44,10 @@ final class LeaderSearch {
         this.endpoints = endpoints;
     }
 
-    /// Completes with the first member that can prove that it leads. If none can, with the one that
-    /// claims it for the latest term. Fails if there is none.
+    /// Completes with the first member that confirms its leadership. If none can, with the one that
+    /// claims it for the highest term. Fails if there is none.
     ///
-    /// @param nanos how long each member may take
+    /// @param nanos the timeout per member
     /// @throws CallFailure if the client is closed
     static CompletableFuture<Endpoint> among(
             List<Endpoint> endpoints, Connections connections, long nanos) {
@@ -81,11 +81,11 @@ final class LeaderSearch {
         var leader = status.getLeader();
         if (isOutside(status)) {
             outsiders++;
-            end("%s belongs to no group".formatted(endpoint));
+            end("%s does not belong to a cluster".formatted(endpoint));
             return;
         }
         if (!status.hasLeader()) {
-            end("%s knows of no leader".formatted(endpoint));
+            end("%s has no leader".formatted(endpoint));
             return;
         }
         var elsewhere = connections.reachable(leader);
@@ -93,10 +93,10 @@ final class LeaderSearch {
             best = elsewhere;
             bestTerm = status.getTerm();
         }
-        end("%s says that member %d leads".formatted(endpoint, leader.getId()));
+        end("%s reports member %d as the leader".formatted(endpoint, leader.getId()));
     }
 
-    /// Does the member belong to no group?
+    /// Whether the member does not belong to a cluster.
     private static boolean isOutside(MemberStatus status) {
         return !status.hasLeader()
                 && (status.getRole() == Role.ROLE_NOT_A_MEMBER
@@ -154,7 +154,7 @@ final class LeaderSearch {
 
         @Override
         public void onCompleted() {
-            // The single message was the answer.
+            // The response was handled in onNext.
         }
     }
 }

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Logs a user in at a member before the first call, and again before the token is over.
+/// Authenticates with a member before the first call, and again before the token expires.
 final class LoginInterceptor implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -36,7 +36,7 @@ final class LoginInterceptor implements ClientInterceptor {
 
     private @Nullable Session session;
 
-    /// @param token the token; empty if the members ask nobody for permissions
+    /// @param token the token; empty if authentication is disabled
     private record Session(CompletableFuture<String> token, long since) {
         boolean isUsable() {
             return !token.isCompletedExceptionally()
@@ -81,13 +81,13 @@ final class LoginInterceptor implements ClientInterceptor {
         };
     }
 
-    /// Forgets the token when a member does not accept it, such as after a change of the password.
+    /// Discards the token when a member rejects it, for example after a password change.
     private final class Listening<A> extends SimpleForwardingClientCallListener<A> {
         Listening(ClientCall.Listener<A> listener) {
             super(listener);
         }
 
-        /// A watch is refused in a message, and its call goes on.
+        /// A watch is rejected in a response message, and its stream stays open.
         @Override
         public void onMessage(A message) {
             if (message instanceof WatchResponse response
@@ -106,7 +106,7 @@ final class LoginInterceptor implements ClientInterceptor {
         }
     }
 
-    /// gRPC takes other codes than a few for bugs of its user.
+    /// gRPC treats most status codes from call credentials as programming errors.
     private static Status refusal(Throwable failure) {
         var status = Status.fromThrowable(failure);
         return status.getCode() == Status.Code.INVALID_ARGUMENT
@@ -146,7 +146,7 @@ final class LoginInterceptor implements ClientInterceptor {
 
                     @Override
                     public void onError(Throwable failure) {
-                        // Users are not asked for permissions.
+                        // Authentication is disabled.
                         if (Status.fromThrowable(failure).getCode()
                                 == Status.Code.FAILED_PRECONDITION) {
                             token.complete("");

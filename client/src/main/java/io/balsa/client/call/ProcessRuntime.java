@@ -29,8 +29,8 @@ public final class ProcessRuntime implements ClientRuntime {
         return ThreadLocalRandom.current();
     }
 
-    /// A log that hangs must not delay the renewal of a lease. And a client that has nothing to say
-    /// does not set up a log.
+    /// A blocked log must not delay lease renewals. The logger is looked up lazily, so a client
+    /// that logs nothing does not initialize logging.
     @Override
     public void log(Level level, String line) {
         start(() -> System.getLogger("io.balsa.client").log(level, line));

@@ -1,9 +1,9 @@
 package io.balsa.client.call;
 
-/// Results that nobody needs. In Java 17, a variable without a name cannot say so.
+/// Explicitly discards results. Java 17 has no unnamed variables.
 public final class Results {
     private Results() {}
 
-    /// The result of a call that matters for what it does.
+    /// Discards the result of a call made for its side effect.
     public static void ignore(Object result) {}
 }

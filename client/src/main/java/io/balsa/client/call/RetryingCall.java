@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Sends one call to member after member, until one answers, the call fails for good, or its time
-/// is up. One attempt is in progress at a time.
+/// Tries one call on member after member, until it succeeds, fails permanently, or times out. Only
+/// one attempt is in flight at a time.
 final class RetryingCall<Q, A> {
     private final CallRequest<Q, A> request;
     private final Connections connections;
@@ -49,7 +49,7 @@ final class RetryingCall<Q, A> {
         return result;
     }
 
-    /// @param endpoint the member to ask, or null to search the leader first
+    /// @param endpoint the member to try, or null to discover the leader first
     private void go(@Nullable Endpoint endpoint) {
         if (endpoint != null) {
             attempt(endpoint);
@@ -71,7 +71,7 @@ final class RetryingCall<Q, A> {
         }
     }
 
-    /// The search has asked all members, so this counts as a round.
+    /// The search has queried all members, so this counts as a round.
     private void onNoLeader(CallFailure failure) {
         var round = endpointSelector.round(request.target());
         failedTries += round - failedTries % round;
@@ -110,8 +110,8 @@ final class RetryingCall<Q, A> {
         }
     }
 
-    /// The time for one attempt. A change may take long, but not the whole time: otherwise a leader
-    /// that hangs would leave none for the next one.
+    /// The timeout of one attempt. An admin change may take long, but not the whole timeout:
+    /// otherwise a hung leader would leave no time for its successor.
     private long share(long left) {
         return switch (request.repeat()) {
             case READ, ONCE -> Math.min(left, options.attemptTimeout().toNanos());
@@ -121,7 +121,8 @@ final class RetryingCall<Q, A> {
         };
     }
 
-    /// @param wasCutShort did it have less time than others? Then the missing answer says little
+    /// @param wasCutShort whether the attempt had less than the usual timeout, which makes its
+    ///   timeout uninformative
     private void onFailure(Endpoint endpoint, CallFailure failure, boolean wasCutShort) {
         mayHaveHappened |= failure.mayHaveHappened();
         if (!connections.isClosed() && !isWorthAnotherTry(failure)) {
@@ -178,7 +179,7 @@ final class RetryingCall<Q, A> {
         result.completeExceptionally(mayHaveHappened ? failure.asIndeterminate() : failure);
     }
 
-    /// Receives the answer to one attempt.
+    /// Receives the response to one attempt.
     private final class Answer implements StreamObserver<A> {
         private final Endpoint endpoint;
         private final boolean isCutShort;
@@ -211,7 +212,7 @@ final class RetryingCall<Q, A> {
         @Override
         public void onCompleted() {
             if (message == null) {
-                onError(Status.INTERNAL.withDescription("an empty answer").asException());
+                onError(Status.INTERNAL.withDescription("empty response").asException());
                 return;
             }
             tell(Optional.empty());

@@ -9,12 +9,13 @@ import io.balsa.wire.v1.IdempotencyKey;
 import java.security.SecureRandom;
 import java.util.TreeSet;
 
-/// Numbers the writes of a client, so that each is applied once however often it is sent.
+/// Assigns serial numbers to a client's writes, so that each is applied exactly once however often
+/// it is retried.
 ///
-/// The store remembers only the latest answers of a session and refuses older numbers. So no new
-/// number is given out while a write that is too old has no answer.
+/// The store caches only the latest responses of a session and rejects older serial numbers. So no
+/// new number is issued while the oldest pending write would fall out of that window.
 final class Session {
-    /// Of members that keep no sessions.
+    /// For servers without sessions.
     static final Session NONE = new Session(ByteString.EMPTY, 0);
 
     private static final int NAME_BYTES = 16;
@@ -46,15 +47,16 @@ final class Session {
         return begin().toBuilder().setOpens(true).build();
     }
 
-    /// Every write carries the revision at which the session was opened. So the store refuses it
-    /// after an eviction, even if a late copy of the opening has created the session again.
+    /// Every write carries the revision at which the session was opened. So the store rejects it
+    /// after an eviction, even if a delayed duplicate of the opening request has recreated the
+    /// session.
     synchronized void onOpened(long revision) {
         seenRevision = revision;
     }
 
-    /// The next number. It is in progress until [#end].
+    /// The next serial number. It is pending until [#end].
     ///
-    /// @throws CallFailure if too many writes are in progress
+    /// @throws CallFailure if too many writes are pending
     synchronized IdempotencyKey begin() {
         if (!unanswered.isEmpty() && next - unanswered.first() >= unansweredMax) {
             throw full(unansweredMax);
@@ -72,13 +74,13 @@ final class Session {
     static CallFailure full(int unansweredMax) {
         return new CallFailure(
                 FailureReason.OVERLOADED,
-                ("%d writes followed the oldest one without an answer, which is the limit: wait "
-                                + "for it")
+                ("too many writes since the oldest pending one (limit: %d): wait"
+                                + " for it to complete")
                         .formatted(unansweredMax),
                 false);
     }
 
-    /// The answer to this write is no longer needed.
+    /// The response to this write is no longer needed.
     synchronized void end(IdempotencyKey once) {
         unanswered.remove(once.getSerial());
     }

@@ -6,7 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.MetadataUtils;
 
-/// Numbers a write of etcd's services, in a header that members of etcd ignore.
+/// Attaches the session and serial number to an etcd write, in a header that etcd itself ignores.
 final class SessionHeader {
     private static final Metadata.Key<IdempotencyKey> ONCE =
             Metadata.Key.of(
@@ -17,7 +17,7 @@ final class SessionHeader {
 
     /// Adds the header to a call.
     ///
-    /// @param isFirstAttempt was the write never sent before?
+    /// @param isFirstAttempt whether the write has never been sent before
     static ClientInterceptor of(IdempotencyKey once, boolean isFirstAttempt) {
         var headers = new Metadata();
         headers.put(ONCE, once.toBuilder().setFirstAttempt(isFirstAttempt).build());

@@ -52,7 +52,7 @@ final class SocketChannels {
         return tls == null ? builder.usePlaintext() : builder.sslContext(tls.context());
     }
 
-    /// Ends the thread. Close the connections first.
+    /// Stops the event loop. Close the connections first.
     void close(long nanosMax) {
         loops.shutdownGracefully(0, nanosMax, NANOSECONDS).awaitUninterruptibly();
     }

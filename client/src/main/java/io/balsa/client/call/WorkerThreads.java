@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Threads for work that may block: virtual ones where Java has them, which is from version 21 on.
+/// Threads for work that may block: virtual threads on Java 21 and later, otherwise a cached pool.
 public final class WorkerThreads {
     private static final Executor THREADS = open();
 

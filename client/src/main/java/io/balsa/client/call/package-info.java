@@ -1,4 +1,4 @@
-/// How a call finds a member that answers it.
+/// The client's internals: connections, endpoint selection, retries and sessions.
 ///
 /// Start with [RetryingCall].
 @NullMarked

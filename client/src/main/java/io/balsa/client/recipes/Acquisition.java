@@ -32,12 +32,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// A request that waits in one or several queues, until it is first in all of them.
+/// An attempt to acquire a lock: it waits in one or more queues until it is at the head of all of
+/// them.
 ///
-/// Each has a lease of its own, which ends when it gives up. So whatever becomes of its messages,
-/// no key stays behind that others would wait for: a write with a lease that has ended is refused,
-/// even if it was on its way for long. In several queues, its keys have one create revision. So
-/// every request is behind the same others everywhere, and none waits in a circle.
+/// Each acquisition has its own lease, which is revoked when it gives up. So no message delay or
+/// loss can leave behind a key that blocks others: a write with a revoked or expired lease is
+/// rejected, however long it was delayed. In several queues, its keys share one create revision. So
+/// acquisitions are ordered the same way in every queue, and cannot deadlock.
 final class Acquisition {
     private final AsyncKeys keys;
     private final AsyncLeases leases;
@@ -46,9 +47,9 @@ final class Acquisition {
     private final CompletableFuture<Void> isBehind = new CompletableFuture<>();
     private final CompletableFuture<HeldLock> result = new CompletableFuture<>();
 
-    /// What a request waits for.
+    /// What to acquire.
     ///
-    /// @param value what others read in its key
+    /// @param value the value of its keys, visible to other clients
     record Wish(List<Queue> queues, String value, Duration ttl) {}
 
     private Acquisition(AsyncKeys keys, AsyncLeases leases, Wish wish) {
@@ -70,10 +71,10 @@ final class Acquisition {
         return acquisition;
     }
 
-    /// Waits until all are held.
+    /// Waits until all locks are held.
     ///
-    /// @throws CallFailure if that cannot be, or the thread was interrupted; then the request gives
-    ///   up
+    /// @throws CallFailure if that fails, or the thread is interrupted; the acquisition is then
+    ///   abandoned
     HeldLock await() {
         try {
             return BlockingCalls.change(result);
@@ -82,7 +83,7 @@ final class Acquisition {
         }
     }
 
-    /// Waits until all are held, but only for some time after others turned out to be ahead.
+    /// Waits until all locks are held. The timeout starts once the lock turns out to be contended.
     Optional<HeldLock> await(Duration patience) {
         try {
             Results.ignore(BlockingCalls.change(CompletableFuture.anyOf(result, isBehind)));
@@ -94,7 +95,7 @@ final class Acquisition {
         }
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#await(Duration)].
     CompletableFuture<Optional<HeldLock>> awaitAsync(Duration patience) {
         var later = CompletableFuture.delayedExecutor(patience.toNanos(), NANOSECONDS);
         Results.ignore(isBehind.thenRunAsync(() -> result.cancel(false), later));
@@ -108,7 +109,7 @@ final class Acquisition {
         });
     }
 
-    /// Completes when all are held. Cancelling it gives up.
+    /// Completes when all locks are held. Cancelling it abandons the acquisition.
     CompletableFuture<HeldLock> result() {
         return result;
     }
@@ -123,7 +124,7 @@ final class Acquisition {
         return null;
     }
 
-    /// Reads who is ahead, and lines up, at one revision.
+    /// Reads the predecessors and enqueues, in one transaction.
     private void enter(KeptLease lease) {
         if (result.isDone()) {
             return;
@@ -148,15 +149,15 @@ final class Acquisition {
         return thrown == null
                 ? new CallFailure(
                         FailureReason.NOT_FOUND,
-                        "lease %016x has ended".formatted(lease.id()),
+                        "lease %016x has expired or was revoked".formatted(lease.id()),
                         false)
                 : thrown;
     }
 
-    /// @param revision of its keys
+    /// @param revision the create revision of its keys
     private record Place(KeptLease lease, long revision) {}
 
-    /// @param first the step that has read who is ahead in the first queue
+    /// @param first the index of the operation that read the predecessors in the first queue
     private void proceed(Place place, Committed seen, int first) {
         for (var i = 0; i < wish.queues.size(); i++) {
             var ahead = seen.page(first + i).keyValues();
@@ -173,14 +174,14 @@ final class Acquisition {
         result.complete(new HeldLock(key, place.revision, place.lease, leases, listeners));
     }
 
-    /// Which keys to watch: the last one ahead, or where several hold a permit, all of them.
+    /// The keys to watch: the immediate predecessor, or all of them if there are several permits.
     private static KeyRange range(Queue queue, List<KeyValue> ahead) {
         return queue.permits() == 1
                 ? KeyRange.of(ahead.get(0).key())
                 : KeyRange.startingWith(queue.ahead());
     }
 
-    /// Looks again when somebody ahead is gone.
+    /// Checks again when a predecessor's key is deleted.
     private void await(Place place, KeyRange ahead, long revision) {
         isBehind.complete(null);
         var gone = new CompletableFuture<Void>();
@@ -200,7 +201,7 @@ final class Acquisition {
                         .exceptionally(this::fail));
     }
 
-    /// If the deletion itself may be compacted, looking again shows whether there was one.
+    /// The deletion may have been compacted, so a compaction also triggers a new check.
     private static CompletableFuture<Void> compacted(KeyWatch watch) {
         return watch.end()
                 .exceptionallyCompose(thrown ->

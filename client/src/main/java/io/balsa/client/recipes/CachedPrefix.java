@@ -31,13 +31,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/// A copy of all keys with a prefix, in this process.
+/// A local cache of all keys with a prefix, kept current by a watch. Thread-safe.
 ///
-/// It is always the state at one revision, never a mixture. It may be behind the group: [#refresh]
-/// waits until it contains all that was written before. While no member can be reached, it stays as
-/// it is.
+/// It always reflects exactly one revision. It may lag behind the cluster: [#refresh] waits until
+/// it contains all earlier writes. While no member is reachable, it keeps its last state.
 public final class CachedPrefix implements AutoCloseable {
-    /// The member that was asked for progress may be gone, so another one is asked then.
+    /// The retry interval for progress requests, which are lost if the member fails.
     private static final long ASK_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AsyncKeys keys;
@@ -46,19 +45,19 @@ public final class CachedPrefix implements AutoCloseable {
     private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean hasEnded;
 
-    /// Held while listeners are told, so that none hears an older state after a newer one.
+    /// Held while notifying listeners, so that none sees an older state after a newer one.
     private final Lock telling = new ReentrantLock();
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
     private SortedMap<ByteString, KeyValue> keyValues = newMap();
     private long revision;
     private @Nullable State state;
     private @Nullable KeyFollower follower;
 
-    /// The keys at a revision. It never changes.
+    /// An immutable snapshot of the keys at a revision.
     ///
-    /// @param keyValues by key, in the order of their bytes
+    /// @param keyValues by key, in byte order
     public record State(long revision, SortedMap<ByteString, KeyValue> keyValues) {}
 
     private record Waiter(long revision, CompletableFuture<Void> reached) {}
@@ -69,7 +68,7 @@ public final class CachedPrefix implements AutoCloseable {
         this.range = range;
     }
 
-    /// Completes when the copy is there.
+    /// Completes when the initial snapshot is loaded.
     static CompletableFuture<CachedPrefix> open(
             AsyncKeys keys, ClientRuntime runtime, KeyRange range) {
         var cache = new CachedPrefix(keys, runtime, range);
@@ -89,17 +88,17 @@ public final class CachedPrefix implements AutoCloseable {
         return new TreeMap<>(ByteString.unsignedLexicographicalComparator());
     }
 
-    /// A key as it is in this copy.
+    /// Reads a key from the cache.
     public Optional<KeyValue> get(String key) {
         return get(ByteString.copyFromUtf8(key));
     }
 
-    /// A key as it is in this copy.
+    /// Reads a key from the cache.
     public synchronized Optional<KeyValue> get(ByteString key) {
         return Optional.ofNullable(keyValues.get(key));
     }
 
-    /// All keys as they are now in this copy.
+    /// A snapshot of all cached keys.
     public synchronized State state() {
         if (state == null) {
             var copy = newMap();
@@ -109,13 +108,13 @@ public final class CachedPrefix implements AutoCloseable {
         return state;
     }
 
-    /// The copy contains every change up to this revision.
+    /// The cache contains every change up to this revision.
     public synchronized long revision() {
         return revision;
     }
 
-    /// Tells a listener the state, now and after every change. Several changes may come as one. It
-    /// may block: the next ones then wait.
+    /// Calls a listener with the state, now and after every change. Changes may be coalesced. It
+    /// may block, which delays later changes.
     public void onChange(Consumer<State> listener) {
         telling.lock();
         try {
@@ -126,10 +125,10 @@ public final class CachedPrefix implements AutoCloseable {
         }
     }
 
-    /// Waits until the copy contains every change up to a revision, such as that of one's own
-    /// write.
+    /// Waits until the cache contains every change up to a revision, such as that of the caller's
+    /// own write.
     ///
-    /// @return false if it does not after so long
+    /// @return false on timeout
     public boolean await(long revision, Duration patience) {
         var reached = awaitAsync(revision);
         try {
@@ -143,8 +142,8 @@ public final class CachedPrefix implements AutoCloseable {
         }
     }
 
-    /// The same without a thread that waits, for as long as it takes. Cancelling the future gives
-    /// up. It fails if the copy is no longer kept up to date.
+    /// The non-blocking form of [#await], without a timeout. Cancel the future to stop waiting. It
+    /// fails if the cache is no longer updated.
     public synchronized CompletableFuture<Void> awaitAsync(long revision) {
         if (this.revision >= revision) {
             return CompletableFuture.completedFuture(null);
@@ -160,7 +159,7 @@ public final class CachedPrefix implements AutoCloseable {
             waiters.remove(waiter);
         } else if (follower == null || hasEnded) {
             waiters.remove(waiter);
-            var ended = new CallFailure(FailureReason.CLOSED, "the cache has ended", false);
+            var ended = new CallFailure(FailureReason.CLOSED, "the cache is closed", false);
             runtime.start(() -> waiter.reached.completeExceptionally(ended));
         } else {
             follower.requestProgress();
@@ -168,18 +167,18 @@ public final class CachedPrefix implements AutoCloseable {
         }
     }
 
-    /// Waits until the copy contains everything that anybody had written when this was called.
+    /// Waits until the cache contains every write acknowledged before this call.
     ///
-    /// @return false if it does not after so long
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @return false on timeout
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public boolean refresh(Duration patience) {
         var now = RangeQuery.of(range).with(RangeQuery.Content.COUNT);
         var latest = BlockingCalls.read(keys.range(now)).origin().revision();
         return await(latest, patience);
     }
 
-    /// Completes when the copy is no longer kept up to date: with nothing when it was closed,
-    /// otherwise with the reason.
+    /// Completes when the cache is no longer updated: normally if it was closed, otherwise with the
+    /// failure.
     public synchronized CompletableFuture<Void> end() {
         return follower == null ? new CompletableFuture<>() : follower.end();
     }
@@ -219,7 +218,7 @@ public final class CachedPrefix implements AutoCloseable {
             var waiter = each.next();
             if (waiter.revision <= revision) {
                 each.remove();
-                runtime.start(() -> waiter.reached.complete(null)); // What follows it may block.
+                runtime.start(() -> waiter.reached.complete(null)); // Its callbacks may block.
             }
         }
     }

@@ -14,11 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/// A process that wants to lead whenever it can.
+/// Campaigns continuously, and runs a task whenever this process is the leader. Thread-safe.
 ///
-/// It never leads twice at once: after a loss, it is a candidate again when its task has ended.
+/// The task never runs twice concurrently: after losing leadership, it campaigns again only once
+/// the task has returned.
 public final class Candidacy implements AutoCloseable {
-    /// The time between two candidacies, if no member answers or the task fails.
+    /// The delay before the next campaign after a failed call or a failed task.
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Election election;
@@ -28,7 +29,7 @@ public final class Candidacy implements AutoCloseable {
 
     private final CountDownLatch end = new CountDownLatch(1);
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private boolean isAtWork;
     private @Nullable CompletableFuture<HeldLock> wait;
     private @Nullable HeldLock leadership;
@@ -47,7 +48,7 @@ public final class Candidacy implements AutoCloseable {
         return candidacy;
     }
 
-    /// Does this process lead? False as soon as that is in doubt.
+    /// Whether this process is the leader. False as soon as that is in doubt.
     public synchronized boolean isLeading() {
         return leadership != null && leadership.state() == LeaseState.HELD;
     }
@@ -58,11 +59,11 @@ public final class Candidacy implements AutoCloseable {
                 lead(won);
             } catch (CallFailure failure) {
                 pause();
-            } catch (RuntimeException | Error failure) { // Of the task.
+            } catch (RuntimeException | Error failure) { // Thrown by the task.
                 thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
                 pause();
             }
-            Thread.interrupted(); // That was about the leadership that is over.
+            Thread.interrupted(); // Clears the interrupt for the leadership that just ended.
         }
     }
 
@@ -101,7 +102,7 @@ public final class Candidacy implements AutoCloseable {
         }
     }
 
-    /// Only while the task runs: the thread's own waits go on.
+    /// Interrupts only while the task runs, so that campaigning is not disturbed.
     private synchronized void interrupt() {
         if (isAtWork) {
             thread.interrupt();
@@ -112,7 +113,7 @@ public final class Candidacy implements AutoCloseable {
         try {
             Results.ignore(end.await(PAUSE.toMillis(), MILLISECONDS));
         } catch (InterruptedException closed) {
-            // The loop looks whether to go on.
+            // The loop checks whether to continue.
         }
     }
 

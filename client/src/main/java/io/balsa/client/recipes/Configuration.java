@@ -11,12 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Settings that are loaded again when somebody changes them.
+/// Dynamic configuration: settings that are reloaded whenever their keys change. Thread-safe.
 ///
-/// Changes of one transaction arrive together. Settings that make no sense change nothing: [#error]
-/// says what is wrong with them.
+/// Changes from one transaction arrive together. Invalid settings are not applied: [#error] reports
+/// what is wrong with them.
 ///
-/// @param <T> the program's own type for its settings
+/// @param <T> the application's own type for its settings
 public final class Configuration<T> implements AutoCloseable {
     private final CachedPrefix cache;
     private final int prefixLength;
@@ -25,7 +25,7 @@ public final class Configuration<T> implements AutoCloseable {
     private volatile T current;
     private volatile @Nullable RuntimeException error;
 
-    /// @throws RuntimeException if the first settings make no sense: what the reader threw
+    /// @throws RuntimeException thrown by the reader if the initial settings are invalid
     Configuration(CachedPrefix cache, String prefix, Function<Settings, T> reader) {
         this.cache = cache;
         this.prefixLength = prefix.length();
@@ -47,7 +47,7 @@ public final class Configuration<T> implements AutoCloseable {
         return new Settings(values, state.revision());
     }
 
-    /// The cache calls it with one thread at a time.
+    /// The cache calls it from one thread at a time.
     private void load(CachedPrefix.State state) {
         T loaded;
         try {
@@ -63,18 +63,17 @@ public final class Configuration<T> implements AutoCloseable {
         }
     }
 
-    /// The latest settings that made sense.
+    /// The latest valid settings.
     public T current() {
         return current;
     }
 
-    /// What is wrong with the settings as they are in the group; empty if they are the [#current]
-    /// ones.
+    /// Why the settings stored in the cluster are invalid; empty if they are the [#current] ones.
     public Optional<RuntimeException> error() {
         return Optional.ofNullable(error);
     }
 
-    /// Tells a listener the settings whenever they have changed.
+    /// Calls a listener whenever the settings change.
     public void onChange(Consumer<T> listener) {
         listeners.add(listener);
     }

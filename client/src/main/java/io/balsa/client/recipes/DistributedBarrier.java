@@ -15,7 +15,7 @@ import io.balsa.client.call.Results;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// A barrier at which processes wait until somebody lifts it.
+/// A barrier that blocks processes until it is released. Thread-safe.
 public final class DistributedBarrier {
     private final AsyncKeys keys;
     private final String name;
@@ -25,29 +25,29 @@ public final class DistributedBarrier {
         this.name = name;
     }
 
-    /// Makes others wait from now on. It stays when this process ends.
+    /// Sets the barrier. It stays set when this process exits.
     public void set() {
         Results.ignore(BlockingCalls.change(setAsync()));
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#set].
     public CompletableFuture<Void> setAsync() {
         return keys.put(name, "").thenAccept(Results::ignore);
     }
 
-    /// Lets everybody through who waits, or comes later.
+    /// Removes the barrier, which unblocks all current and future waiters.
     public void release() {
         Results.ignore(BlockingCalls.change(releaseAsync()));
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#release].
     public CompletableFuture<Void> releaseAsync() {
         return keys.delete(KeyRange.of(name)).thenAccept(Results::ignore);
     }
 
-    /// Waits until the barrier is not there.
+    /// Waits until the barrier is released; returns immediately if it is not set.
     ///
-    /// @return false if it was still there after so long
+    /// @return false on timeout
     public boolean await(Duration patience) {
         var lifted = awaitAsync();
         try {
@@ -59,15 +59,15 @@ public final class DistributedBarrier {
         }
     }
 
-    /// The same without a thread that waits, for as long as it takes. Cancelling the future gives
-    /// up.
+    /// The non-blocking form of [#await], without a timeout. Cancel the future to stop waiting.
     public CompletableFuture<Void> awaitAsync() {
         var lifted = new CompletableFuture<Void>();
         look(lifted, Long.MAX_VALUE);
         return lifted;
     }
 
-    /// @param seenAt a revision at which it was set. If its key is newer, it was lifted in between
+    /// @param seenAt a revision at which the barrier was set. If its key is newer, it was released
+    ///   in between
     private void look(CompletableFuture<Void> lifted, long seenAt) {
         Results.ignore(
                 keys.range(RangeQuery.of(KeyRange.of(name)))

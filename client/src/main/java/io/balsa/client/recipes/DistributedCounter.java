@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// A number that many processes change, written as text. It is 0 until somebody changes it.
+/// An atomic counter shared between processes, stored as decimal text. Initially 0. Thread-safe.
 ///
-/// With Balsa, each change is made once. With etcd, a change may fail and say that it may have been
-/// made.
+/// With Balsa, each change is applied exactly once. With etcd, a change may fail with an unknown
+/// outcome.
 public final class DistributedCounter {
     private final AsyncKeys keys;
     private final String name;
@@ -36,14 +36,14 @@ public final class DistributedCounter {
 
     /// Adds a number, which may be negative.
     ///
-    /// @return the sum
-    /// @throws ArithmeticException if that is too large
+    /// @return the new value
+    /// @throws ArithmeticException on overflow
     public long add(long difference) {
         var sum = addAsync(difference);
         try {
             return BlockingCalls.change(sum);
         } catch (CallFailure failure) {
-            // A sum that is too large, or a key that is no counter, is no failure of a call.
+            // An overflow or a non-numeric value is not a call failure.
             throw failure.getCause() instanceof ExecutionException wrapped
                             && wrapped.getCause() instanceof RuntimeException own
                     ? own
@@ -53,8 +53,8 @@ public final class DistributedCounter {
         }
     }
 
-    /// The same without a thread that waits. Cancelling the future ends the attempts, but the last
-    /// one may still succeed.
+    /// The non-blocking form of [#add]. Cancelling the future stops the retries, but the last
+    /// attempt may still succeed.
     public CompletableFuture<Long> addAsync(long difference) {
         var result = new CompletableFuture<Long>();
         attempt(difference, result);
@@ -76,15 +76,15 @@ public final class DistributedCounter {
                         }));
     }
 
-    /// Completes with the sum, or with nothing if somebody else was faster.
+    /// Completes with the new value, or empty after a conflicting update.
     private CompletableFuture<Optional<Long>> addTo(Optional<KeyValue> read, long difference) {
         var sum = Math.addExact(number(read), difference);
         return replace(read, sum).thenApply(isDone -> isDone ? Optional.of(sum) : Optional.empty());
     }
 
-    /// Sets the number if it is as expected.
+    /// Sets the counter if it has the expected value.
     ///
-    /// @return was it?
+    /// @return whether it was set
     public boolean compareAndSet(long expected, long update) {
         while (true) {
             var now = read();
@@ -105,7 +105,8 @@ public final class DistributedCounter {
         try {
             return pair.map(found -> Long.parseLong(found.text())).orElse(0L);
         } catch (NumberFormatException other) {
-            throw new IllegalStateException("the key %s is no counter".formatted(name), other);
+            throw new IllegalStateException(
+                    "the value of key %s is not a number".formatted(name), other);
         }
     }
 

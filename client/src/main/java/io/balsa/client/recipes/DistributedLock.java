@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 
-/// A lock for the threads of all processes. They get it in the order in which they ask.
+/// A fair (FIFO), reentrant lock for the threads of all processes. Thread-safe.
 ///
 ///     try (var held = client.recipes().lock("backup").acquire()) {
 ///         backUp(held.fencingToken());
@@ -22,10 +22,11 @@ public final class DistributedLock {
         this.queues = queues;
     }
 
-    /// Waits for the lock, for as long as it takes. A thread that has it gets it again at once, and
-    /// must close it as often.
+    /// Acquires the lock, waiting indefinitely. A thread that holds it acquires it again
+    /// immediately, and must close it as many times.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers, or the thread was interrupted
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
+    ///   interrupted
     public HeldLock acquire() {
         var mine = recipes.locksOfThreads().again(name);
         return mine == null
@@ -33,9 +34,9 @@ public final class DistributedLock {
                 : mine;
     }
 
-    /// The same, but waits only so long while others have the lock; not at all if `patience` is 0.
+    /// Like [#acquire], but waits at most `timeout` for other holders; not at all if it is zero.
     ///
-    /// @return empty if others still have it
+    /// @return empty on timeout
     public Optional<HeldLock> tryAcquire(Duration patience) {
         var mine = recipes.locksOfThreads().again(name);
         return mine == null
@@ -45,21 +46,21 @@ public final class DistributedLock {
                 : Optional.of(mine);
     }
 
-    /// The same lock for programs that know Java's own. Releasing it throws an
-    /// [IllegalStateException] if it was lost before, because others may have had it meanwhile.
+    /// This lock as a [Lock]. Unlocking throws an [IllegalStateException] if the lock was lost,
+    /// because others may have held it meanwhile.
     public Lock asJavaLock() {
         return new JavaLock(this);
     }
 
-    /// The same without a thread that waits. Whoever calls this again waits for himself. Cancelling
-    /// the future gives up.
+    /// The non-blocking form of [#acquire]. Not reentrant: a second call waits for the first
+    /// holder. Cancel the future to stop waiting.
     public CompletableFuture<HeldLock> acquireAsync() {
         return recipes.acquire(queues, "").result();
     }
 
-    /// The same, but waits only so long while others have the lock.
+    /// Like [#acquireAsync], but waits at most `timeout` for other holders.
     ///
-    /// @return completes with nothing if others still have it
+    /// @return completes with an empty result on timeout
     public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration patience) {
         return recipes.acquire(queues, "").awaitAsync(patience);
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Permits of which a number are out at a time, such as for calls of a service that bears only so
-/// many. Processes get them in the order in which they ask.
+/// A fair (FIFO) counting semaphore shared between processes, for example to limit concurrent calls
+/// to a service. Thread-safe.
 public final class DistributedSemaphore {
     private final Recipes recipes;
     private final List<Queue> queues;
 
-    /// Tells people how many clients of the queue hold a permit: the web console shows them.
+    /// Publishes the number of permits, so that the web console can show which clients hold one.
     private final String value;
 
     DistributedSemaphore(Recipes recipes, Queue queue) {
@@ -20,19 +20,20 @@ public final class DistributedSemaphore {
         this.value = "permits=" + queue.permits();
     }
 
-    /// Waits for a permit, for as long as it takes.
+    /// Acquires a permit, waiting indefinitely.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers, or the thread was interrupted
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
+    ///   interrupted
     public HeldLock acquire() {
         return recipes.acquire(queues, value).await();
     }
 
-    /// The same, but waits only so long while all permits are out; not at all if `patience` is 0.
+    /// Like [#acquire], but waits at most `timeout` for a free permit; not at all if it is zero.
     public Optional<HeldLock> tryAcquire(Duration patience) {
         return recipes.acquire(queues, value).await(patience);
     }
 
-    /// The same without a thread that waits. Cancelling the future gives up.
+    /// The non-blocking form of [#acquire]. Cancel the future to stop waiting.
     public CompletableFuture<HeldLock> acquireAsync() {
         return recipes.acquire(queues, value).result();
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// An election, which one candidate wins at a time. The next one leads when the leader resigns or
-/// is gone.
+/// A leader election. The next candidate becomes the leader when the current one resigns or its
+/// lease expires. Thread-safe.
 public final class Election {
     private final Recipes recipes;
     private final String name;
@@ -30,31 +30,32 @@ public final class Election {
         this.queue = Queue.exclusive(name);
     }
 
-    /// Runs a task whenever this process leads. The task's thread is interrupted when leadership is
-    /// lost or the candidacy is closed, and the task must end then. When it returns, the next
-    /// candidate leads.
+    /// Runs a task whenever this process is the leader. The task's thread is interrupted when
+    /// leadership is lost or the candidacy is closed, and the task must then return. When it
+    /// returns, leadership passes to the next candidate.
     ///
-    /// @param value what others read about the leader, such as its address
+    /// @param value published while this process is the leader, such as its address
     public Candidacy run(String value, Consumer<HeldLock> task) {
         return Candidacy.begin(this, value, task);
     }
 
-    /// Waits until this process leads, for as long as it takes. Closing the answer resigns.
+    /// Waits indefinitely until this process is the leader. Close the result to resign.
     ///
-    /// @param value what others read about the leader, such as its address
-    /// @throws io.balsa.client.CallFailure if no member answers, or the thread was interrupted
+    /// @param value published while this process is the leader, such as its address
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
+    ///   interrupted
     public HeldLock campaign(String value) {
         return recipes.acquire(List.of(queue), value).await();
     }
 
-    /// The same without a thread that waits. Cancelling the future gives up.
+    /// The non-blocking form of [#campaign]. Cancel the future to withdraw.
     public CompletableFuture<HeldLock> campaignAsync(String value) {
         return recipes.acquire(List.of(queue), value).result();
     }
 
-    /// Changes what others read about the leader.
+    /// Updates the leader's published value.
     ///
-    /// @return false if this process leads no longer
+    /// @return false if this process is no longer the leader
     public boolean proclaim(HeldLock leadership, String value) {
         var change = Operation.putKeepingLease(leadership.key(), ByteString.copyFromUtf8(value));
         return BlockingCalls.change(
@@ -63,8 +64,8 @@ public final class Election {
                 .succeeded();
     }
 
-    /// The leader's key; empty if nobody leads. Its value is what the leader says about itself, and
-    /// its create revision is the fencing token.
+    /// The leader's key; empty if there is no leader. Its value is the published value, and its
+    /// create revision is the fencing token.
     public Optional<KeyValue> leader() {
         var first =
                 RangeQuery.of(KeyRange.startingWith(queue.ahead()))
@@ -73,8 +74,8 @@ public final class Election {
         return BlockingCalls.read(recipes.keys().range(first)).first();
     }
 
-    /// Tells a listener who leads, now and whenever that changes, until the answer is closed. That
-    /// has the keys of all candidates.
+    /// Calls a listener with the leader, now and after every change, until the result is closed.
+    /// The result caches the keys of all candidates.
     public CachedPrefix observe(Consumer<Optional<KeyValue>> listener) {
         var candidates = recipes.cache(name + "/");
         candidates.onChange(now ->

@@ -16,14 +16,14 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A file that only the latest holder of a lock can write, on a disk that all holders share.
+/// A file on shared storage that only the latest holder of a lock can write. Thread-safe.
 ///
-/// The highest fencing token so far is in a file beside it, with `.token` at the end of its name.
-/// The operating system's lock on that file makes checking and writing one step.
+/// The highest fencing token so far is kept in a sibling file with the suffix `.token`. An OS file
+/// lock on that file makes the check and the write atomic.
 public final class FencedFile {
     private static final int TOKEN_BYTES_MAX = 20;
 
-    /// The operating system locks a file for a process, and not for a thread.
+    /// File locks are held per process, not per thread.
     private static final Lock IN_THIS_PROCESS = new ReentrantLock();
 
     private final Path file;
@@ -34,16 +34,16 @@ public final class FencedFile {
 
     /// Replaces the content of the file.
     ///
-    /// @throws StaleTokenException if somebody with a higher token has written it
+    /// @throws StaleTokenException if it has been written with a higher token
     public void write(HeldLock lock, byte[] content) throws IOException {
         write(lock.fencingToken(), content);
     }
 
-    /// The same for whoever got the token from the holder.
+    /// Replaces the content of the file, with a token received from the lock holder.
     public void write(long fencingToken, byte[] content) throws IOException {
         IN_THIS_PROCESS.lock();
         try (var tokens = FileChannel.open(beside(".token"), CREATE, READ, WRITE)) {
-            Results.ignore(tokens.lock()); // It ends with the channel.
+            Results.ignore(tokens.lock()); // Released when the channel closes.
             StaleTokenException.check(fencingToken, highest(tokens), "" + file);
             var next = beside(".next");
             Files.write(next, content);
@@ -65,7 +65,7 @@ public final class FencedFile {
         return read <= 0 ? 0 : Long.parseLong(new String(text.array(), 0, read, US_ASCII));
     }
 
-    /// Always as long, so that one overwrites the other.
+    /// Fixed width, so that each token fully overwrites the previous one.
     private static byte[] text(long fencingToken) {
         return "%020d".formatted(fencingToken).getBytes(US_ASCII);
     }

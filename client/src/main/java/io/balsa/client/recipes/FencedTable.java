@@ -4,38 +4,39 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-/// A table of a database that knows the latest holder of each lock.
+/// A database table that records the highest fencing token of each protected resource.
 ///
 ///     CREATE TABLE fencing (name VARCHAR(200) PRIMARY KEY, token BIGINT NOT NULL)
 ///
-/// Call [#check] first in the transaction that writes what a lock protects. The row stays locked
-/// until that transaction ends, so a later holder waits for it, and an earlier one is refused.
+/// Call [#check] first in the transaction that writes the protected data. The row stays locked
+/// until that transaction ends, so a later holder waits for it, and an earlier one is rejected.
 public final class FencedTable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.]*");
 
     private final String table;
 
-    /// @param table its name, with letters, digits, `_` and `.`
+    /// @param table the table name: letters, digits, `_` and `.`
     public FencedTable(String table) {
         if (!NAME.matcher(table).matches()) {
-            throw new IllegalArgumentException("'%s' is no name of a table".formatted(table));
+            throw new IllegalArgumentException("'%s' is not a valid table name".formatted(table));
         }
         this.table = table;
     }
 
-    /// Lets the transaction go on if nobody with a higher token was here.
+    /// Checks and records the lock's fencing token in the current transaction.
     ///
-    /// @param connection must not commit by itself
-    /// @param name of what the lock protects
-    /// @throws StaleTokenException if somebody was: roll back
+    /// @param connection must have auto-commit disabled
+    /// @param name identifies the protected resource
+    /// @throws StaleTokenException if a higher token has been recorded; roll back then
     public void check(Connection connection, String name, HeldLock lock) throws SQLException {
         check(connection, name, lock.fencingToken());
     }
 
-    /// The same for whoever got the token from the holder.
+    /// Checks and records a token received from the lock holder.
     public void check(Connection connection, String name, long fencingToken) throws SQLException {
         if (connection.getAutoCommit()) {
-            throw new IllegalStateException("check and write in one transaction: no auto-commit");
+            throw new IllegalStateException(
+                    "the check and the write must be in one transaction: disable" + " auto-commit");
         }
         if (update(connection, name, fencingToken)) {
             return;
@@ -49,7 +50,7 @@ public final class FencedTable {
                 }
             }
         }
-        // Two at once: the key of the table lets one of them in, and the other one fails.
+        // Of two concurrent inserts, the primary key lets only one succeed.
         var add = "INSERT INTO %s (name, token) VALUES (?, ?)".formatted(table);
         try (var insert = connection.prepareStatement(add)) {
             insert.setString(1, name);

@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// A lock that this process holds, a permit that it has, or an election that it has won.
+/// A lock, semaphore permit or leadership that this process holds. Thread-safe.
 ///
-/// Its [#state] is known without asking anybody: by this process's own clock, it is lost before
-/// others can get it. But a process that was paused may wake up in the middle of a step, and finish
-/// it before it looks. So what the lock protects must check the [#fencingToken] itself.
+/// Its [#state] is computed locally: by this process's own clock, it is lost before others can
+/// acquire it. But a paused process may resume in the middle of an operation, and complete it
+/// before checking the state. So the protected resource must check the [#fencingToken] itself.
 public final class HeldLock implements AutoCloseable {
     private final ByteString key;
     private final long fencingToken;
@@ -24,7 +24,7 @@ public final class HeldLock implements AutoCloseable {
     private final AsyncLeases leases;
     private final StateListeners listeners;
 
-    /// How often its thread has it: see [DistributedLock#acquire].
+    /// The reentrant hold count: see [DistributedLock#acquire].
     private int count = 1;
 
     HeldLock(
@@ -40,16 +40,16 @@ public final class HeldLock implements AutoCloseable {
         this.listeners = listeners;
     }
 
-    /// Higher than that of everybody who held the lock before. Send it along with everything that
-    /// the lock protects, and refuse there what comes with a lower one than the highest so far.
+    /// A token higher than that of every previous holder. Send it with every request to the
+    /// protected resource, which must reject tokens lower than the highest it has seen.
     ///
-    /// Holders of permits, and those who read together, have different tokens at the same time.
+    /// Concurrent holders of permits or of a read lock have different tokens.
     public long fencingToken() {
         return fencingToken;
     }
 
-    /// Is true for as long as this process holds the lock: for a [io.balsa.client.Transaction] that
-    /// only the holder may make. Then the group itself checks the fencing token.
+    /// A condition that holds as long as this process holds the lock. Guard a
+    /// [io.balsa.client.Transaction] with it, and the cluster itself checks the fencing token.
     public Condition stillHeld() {
         return Condition.compare(
                 KeyRange.of(key),
@@ -63,18 +63,18 @@ public final class HeldLock implements AutoCloseable {
         return key;
     }
 
-    /// Is the lock still held?
+    /// Whether the lock is still held, by the local clock.
     public LeaseState state() {
         return lease.state();
     }
 
-    /// How long others wait if this process dies.
+    /// The TTL of the lock's lease: how long others wait if this process dies.
     public Duration ttl() {
         return lease.ttl();
     }
 
-    /// Tells a listener from now on when the state changes. It may block: then it misses states,
-    /// but never the latest.
+    /// Calls a listener on every later state change. It may block: it then misses intermediate
+    /// states, but never the latest.
     public void onChange(Consumer<LeaseState> listener) {
         listeners.add(listener);
     }
@@ -85,9 +85,9 @@ public final class HeldLock implements AutoCloseable {
         return lease.end();
     }
 
-    /// Gives the lock to its thread once more. It is released when it was closed as often.
+    /// Increments the hold count.
     ///
-    /// @return false if it is not held any more
+    /// @return false if the lock is no longer held
     synchronized boolean enterAgain() {
         if (count == 0 || state() == LeaseState.LOST) {
             return false;
@@ -96,8 +96,7 @@ public final class HeldLock implements AutoCloseable {
         return true;
     }
 
-    /// Releases the lock. If no member can be reached, others get it when the time of its lease is
-    /// over.
+    /// Releases the lock. If no member is reachable, it is released when its lease expires.
     @Override
     public void close() {
         synchronized (this) {
@@ -108,9 +107,10 @@ public final class HeldLock implements AutoCloseable {
         lease.close();
     }
 
-    /// The same without waiting for an answer.
+    /// Releases the lock without blocking, regardless of the hold count.
     ///
-    /// @return completes when others can get it, and fails if that takes until the lease is over
+    /// @return completes when others can acquire it; fails if they must wait for the lease to
+    ///   expire
     public CompletableFuture<Void> release() {
         synchronized (this) {
             count = 0;

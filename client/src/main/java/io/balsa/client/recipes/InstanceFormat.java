@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The value of an instance's key: its address, or with metadata the JSON object that etcd's client
-/// for Go reads and writes.
+/// The value of an instance's key: its address, or, with metadata, the JSON object that etcd's Go
+/// client reads and writes.
 final class InstanceFormat {
     private static final String ADDRESS = "Addr";
     private static final String METADATA = "Metadata";
@@ -41,7 +41,7 @@ final class InstanceFormat {
         return quoted.append('"').toString();
     }
 
-    /// What is no such object is an address.
+    /// Any value that is not such an object is an address.
     static ServiceInstance read(String service, String id, String value) {
         try {
             if (JsonReader.read(value) instanceof Map<?, ?> fields
@@ -49,7 +49,7 @@ final class InstanceFormat {
                 return new ServiceInstance(service, id, address, texts(fields.get(METADATA)));
             }
         } catch (IllegalArgumentException noJson) {
-            // Most addresses are none.
+            // Most addresses are not JSON.
         }
         return new ServiceInstance(service, id, value, Map.of());
     }

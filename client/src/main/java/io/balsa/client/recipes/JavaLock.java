@@ -11,18 +11,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/// A [DistributedLock] for programs that know Java's own locks.
+/// Adapts a [DistributedLock] to [Lock].
 final class JavaLock implements Lock {
     private final DistributedLock lock;
 
-    /// What the present thread has to close.
+    /// The current thread's holds, innermost first.
     private final ThreadLocal<Deque<HeldLock>> held = ThreadLocal.withInitial(ArrayDeque::new);
 
     JavaLock(DistributedLock lock) {
         this.lock = lock;
     }
 
-    /// An interrupt does not end the wait, as with Java's own locks.
+    /// Uninterruptible, as [Lock#lock] specifies.
     @Override
     public void lock() {
         var isInterrupted = false;
@@ -73,13 +73,13 @@ final class JavaLock implements Lock {
         return failure;
     }
 
-    /// @throws IllegalMonitorStateException if this thread does not have the lock
-    /// @throws IllegalStateException if it had lost the lock before, so that others may have had it
+    /// @throws IllegalMonitorStateException if this thread does not hold the lock
+    /// @throws IllegalStateException if the lock was lost, so that others may have held it
     @Override
     public void unlock() {
         var mine = held.get().poll();
         if (mine == null) {
-            throw new IllegalMonitorStateException("this thread does not have the lock");
+            throw new IllegalMonitorStateException("this thread does not hold the lock");
         }
         if (held.get().isEmpty()) {
             held.remove();
@@ -93,6 +93,6 @@ final class JavaLock implements Lock {
 
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("conditions do not reach other processes");
+        throw new UnsupportedOperationException("distributed locks do not support conditions");
     }
 }

@@ -3,7 +3,8 @@ package io.balsa.client.recipes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Reads JSON: a text as a [String], an object as a [Map], and anything else as it is written.
+/// A minimal JSON parser: a string becomes a [String], an object a [Map], and anything else its
+/// source text.
 final class JsonReader {
     private static final int DEPTH_MAX = 32;
     private static final int HEX = 16;
@@ -16,7 +17,7 @@ final class JsonReader {
         this.json = json;
     }
 
-    /// @throws IllegalArgumentException if that is no JSON
+    /// @throws IllegalArgumentException if the text is not valid JSON
     static Object read(String json) {
         var reader = new JsonReader(json);
         var value = reader.value(0);
@@ -69,7 +70,7 @@ final class JsonReader {
         take(']');
     }
 
-    /// A number, a truth value or null.
+    /// A number, boolean or null.
     private String word() {
         var begin = at;
         while (at < json.length() && (Character.isLetterOrDigit(json.charAt(at)) || isSign())) {
@@ -120,7 +121,7 @@ final class JsonReader {
         return json.charAt(at++);
     }
 
-    /// The next character that is no space; 0 at the end.
+    /// The next non-whitespace character; 0 at the end.
     private char peek() {
         while (at < json.length() && json.charAt(at) <= ' ') {
             at++;
@@ -136,6 +137,6 @@ final class JsonReader {
     }
 
     private IllegalArgumentException unexpected() {
-        return new IllegalArgumentException("no JSON at character %d".formatted(at));
+        return new IllegalArgumentException("invalid JSON at character %d".formatted(at));
     }
 }

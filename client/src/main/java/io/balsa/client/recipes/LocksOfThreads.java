@@ -7,27 +7,27 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Which thread of this process holds which lock.
+/// Tracks which thread of this process holds which lock, for reentrancy.
 final class LocksOfThreads {
     private final Map<Place, HeldLock> held = new ConcurrentHashMap<>();
 
-    /// What a holder may do.
+    /// The lock mode.
     enum Access {
-        /// Nobody else holds it at the same time.
+        /// A plain mutex.
         ALONE,
-        /// The same for a lock that others can also hold to read.
+        /// The exclusive mode of a read-write lock.
         WRITE,
         READ
     }
 
-    /// @param lock the name, or several
+    /// @param lock the lock's name, or the joined names of a multi-lock
     record Name(Access access, String lock) {}
 
     private record Place(Thread thread, Name name) {}
 
-    /// Gives a lock to its thread once more; null if the thread does not hold it.
+    /// Re-enters a lock; null if the current thread does not hold it.
     ///
-    /// @throws IllegalStateException if the thread would wait for itself
+    /// @throws IllegalStateException if the thread would deadlock with itself
     @Nullable HeldLock again(Name name) {
         var mine = own(name);
         if (name.access == Access.READ && mine == null) {
@@ -47,7 +47,7 @@ final class LocksOfThreads {
         return held.get(new Place(Thread.currentThread(), name));
     }
 
-    /// The present thread has got a lock.
+    /// Records that the current thread has acquired a lock.
     HeldLock add(Name name, HeldLock lock) {
         var place = new Place(Thread.currentThread(), name);
         held.put(place, lock);

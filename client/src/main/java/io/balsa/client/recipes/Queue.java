@@ -6,16 +6,15 @@ import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.RangeQuery.SortBy;
 
-/// Where those who want something line up: each with a key, in the order in which the keys were
-/// created.
+/// A wait queue: one key per waiter, ordered by create revision.
 ///
-/// @param own the beginning of the keys that are added to the queue
-/// @param ahead the beginning of the keys to wait for
-/// @param permits how many may hold it at a time
+/// @param own the prefix of the keys that this waiter adds
+/// @param ahead the prefix of the keys to wait for
+/// @param permits the maximum number of concurrent holders
 record Queue(String own, String ahead, int permits) {
     Queue {
         if (permits < 1) {
-            throw new IllegalArgumentException("%d permits: there must be one".formatted(permits));
+            throw new IllegalArgumentException("%d permits: must be at least 1".formatted(permits));
         }
     }
 
@@ -30,7 +29,7 @@ record Queue(String own, String ahead, int permits) {
         return new Queue(name + "/", name + "/", permits);
     }
 
-    /// Readers wait for writers alone.
+    /// Readers wait only for writers.
     static Queue reader(String name) {
         return new Queue(exclusive(name).own + "read/", name + "/write/", 1);
     }
@@ -39,13 +38,13 @@ record Queue(String own, String ahead, int permits) {
         return new Queue(exclusive(name).own + "write/", name + "/", 1);
     }
 
-    /// The key of whoever has this lease, named as by etcd's own client.
+    /// The key of the waiter with this lease, named as in etcd's own client.
     ByteString key(long lease) {
         return ByteString.copyFromUtf8(own + Long.toHexString(lease));
     }
 
-    /// Reads the keys to wait for, as many as it takes to know that they are too many. The latest
-    /// come first: who holds an exclusive lock then waits for one key, and not for all before it.
+    /// Reads up to `permits` predecessors, enough to know whether to wait. The newest come first,
+    /// so a waiter for an exclusive lock watches only its immediate predecessor.
     RangeQuery predecessors() {
         return RangeQuery.of(KeyRange.startingWith(ahead))
                 .with(RangeQuery.Content.KEYS)

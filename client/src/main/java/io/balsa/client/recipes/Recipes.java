@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// Locks, elections, services, settings: see [io.balsa.client.BalsaClient#recipes].
+/// Locks, elections, service discovery and dynamic configuration: see
+/// [io.balsa.client.BalsaClient#recipes]. Thread-safe.
 ///
-/// All are made of ordinary keys below the name that you choose, in the way of etcd's own client: a
-/// lock named `backup` is the same one for a program in Go. A name must not begin with another one
-/// and a slash: who wants the lock `a` also waits for the holder of `a/b`.
+/// All use ordinary keys under the name that you choose, laid out as in etcd's own client: a lock
+/// named `backup` is the same lock for a Go application. A name must not start with another name
+/// and a slash: a waiter for the lock `a` also waits for the holder of `a/b`.
 public final class Recipes {
-    /// Longer than an election of a leader takes.
+    /// Longer than a leader election.
     private static final Duration TTL = Duration.ofSeconds(15);
 
     private final AsyncKeys keys;
@@ -27,7 +28,7 @@ public final class Recipes {
     private final Duration ttl;
     private final LocksOfThreads locksOfThreads;
 
-    /// For the client, which has one.
+    /// Internal. Use [io.balsa.client.BalsaClient#recipes].
     @SuppressWarnings("exports") // Only the client calls it.
     public Recipes(AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime) {
         this(keys, leases, runtime, TTL, new LocksOfThreads());
@@ -46,33 +47,33 @@ public final class Recipes {
         this.locksOfThreads = locksOfThreads;
     }
 
-    /// The same with another time until others may take over from a process that has died, or that
-    /// no member hears; 15 s by default. During an election of a leader no process can prove that
-    /// it lives, so choose several seconds.
+    /// A copy with a different lease TTL: the time until others may take over from a process that
+    /// has died or is disconnected; 15 s by default. Leases cannot be renewed during a leader
+    /// election, so choose at least several seconds.
     public Recipes withTtl(Duration ttl) {
         return new Recipes(keys, leases, runtime, ttl, locksOfThreads);
     }
 
-    /// A lock that one thread of all processes holds at a time.
+    /// An exclusive lock across all threads and processes.
     public DistributedLock lock(String name) {
         return lock(Access.ALONE, name, List.of(Queue.exclusive(name)));
     }
 
-    /// Several locks that a thread gets together. No thread waits for one of them while it holds
-    /// another, so there are no deadlocks among those who take them like this.
+    /// Several locks that are acquired atomically. No thread waits for one of them while holding
+    /// another, so callers of this method cannot deadlock each other.
     public DistributedLock locks(String... names) {
         var sorted = List.of(names).stream().distinct().sorted().toList();
         var queues = sorted.stream().map(Queue::exclusive).toList();
         return lock(Access.ALONE, String.join("\n", sorted), queues);
     }
 
-    /// A lock that many hold at a time, but nobody together with the [#writeLock] of that name.
+    /// The shared side of a read-write lock: it excludes only the [#writeLock] of that name.
     public DistributedLock readLock(String name) {
         return lock(Access.READ, name, List.of(Queue.reader(name)));
     }
 
-    /// A lock that one holds at a time, and nobody together with the [#readLock] of that name. Its
-    /// holder can also get the lock for reading, but not the other way round.
+    /// The exclusive side of a read-write lock. Its holder can also acquire the [#readLock] of that
+    /// name, but a reader cannot upgrade.
     public DistributedLock writeLock(String name) {
         return lock(Access.WRITE, name, List.of(Queue.writer(name)));
     }
@@ -81,56 +82,56 @@ public final class Recipes {
         return new DistributedLock(this, new LocksOfThreads.Name(access, name), queues);
     }
 
-    /// Permits of which a number are out at a time.
+    /// A counting semaphore.
     ///
-    /// @param permits the same for all who use this name
+    /// @param permits must be the same for all users of this name
     public DistributedSemaphore semaphore(String name, int permits) {
         return new DistributedSemaphore(this, Queue.shared(name, permits));
     }
 
-    /// An election, which one candidate wins at a time.
+    /// A leader election.
     public Election election(String name) {
         return new Election(this, name);
     }
 
-    /// A barrier at which processes wait until somebody lifts it.
+    /// A barrier that blocks processes until it is released.
     public DistributedBarrier barrier(String name) {
         return new DistributedBarrier(keys, name);
     }
 
-    /// A number that many processes change.
+    /// An atomic counter.
     public DistributedCounter counter(String name) {
         return new DistributedCounter(keys, name);
     }
 
-    /// Services that say where they are. Their keys are below `name`.
+    /// A service registry, with its keys under `name`.
     public ServiceRegistry registry(String name) {
         return new ServiceRegistry(this, name);
     }
 
-    /// Settings that are loaded again when somebody changes them: the keys that start with
-    /// `prefix`.
+    /// Dynamic configuration from the keys that start with `prefix`, reloaded whenever they change.
     ///
-    /// @param reader makes an object of your own of them. If it throws, the last good one stays
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @param reader converts the settings to your own type. If it throws, the last valid value
+    ///   stays in effect
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public <T> Configuration<T> configuration(String prefix, Function<Settings, T> reader) {
         return new Configuration<>(cache(prefix), prefix, reader);
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#configuration].
     public <T> CompletableFuture<Configuration<T>> configurationAsync(
             String prefix, Function<Settings, T> reader) {
         return cacheAsync(prefix).thenApply(cache -> new Configuration<>(cache, prefix, reader));
     }
 
-    /// A copy of all keys that start with `prefix`, in this process.
+    /// A local cache of all keys that start with `prefix`.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public CachedPrefix cache(String prefix) {
         return BlockingCalls.read(cacheAsync(prefix));
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#cache].
     public CompletableFuture<CachedPrefix> cacheAsync(String prefix) {
         return CachedPrefix.open(keys, runtime, KeyRange.startingWith(prefix));
     }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/// A service that says where it is, for as long as it is healthy.
+/// Keeps a service instance registered while it is healthy. Thread-safe.
 ///
-/// If its lease is lost, such as after a long pause of this process or a loss of all members, it
-/// registers itself again.
+/// If its lease is lost, for example after a long process pause or a cluster outage, it registers
+/// again.
 public final class Registration implements AutoCloseable {
-    /// How often to look, in each TTL.
+    /// The number of health checks per TTL.
     private static final int LOOKS = 3;
 
     private final Recipes recipes;
@@ -26,7 +26,7 @@ public final class Registration implements AutoCloseable {
     private final ServiceInstance instance;
     private final BooleanSupplier isHealthy;
 
-    // What follows is guarded by this.
+    // The fields below are guarded by this.
     private @Nullable KeptLease lease;
     private boolean isClosed;
 
@@ -38,7 +38,7 @@ public final class Registration implements AutoCloseable {
         this.isHealthy = isHealthy;
     }
 
-    /// Completes after the first look. Cancelling it gives up.
+    /// Completes after the first health check. Cancelling it abandons the registration.
     static CompletableFuture<Registration> begin(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         var registration = new Registration(recipes, key, instance, isHealthy);
@@ -63,7 +63,7 @@ public final class Registration implements AutoCloseable {
         return instance;
     }
 
-    /// Can others find the service, as far as this process knows?
+    /// Whether the instance is registered, as far as this process knows.
     public synchronized boolean isRegistered() {
         return lease != null && lease.state() != LeaseState.LOST;
     }
@@ -72,7 +72,7 @@ public final class Registration implements AutoCloseable {
         recipes.runtime().startAfter(recipes.ttl().toNanos() / LOOKS, this::lookAgain);
     }
 
-    /// Goes on after a failure, because the next look may find a member.
+    /// Continues after a failure, because the next check may reach a member.
     private void lookAgain() {
         synchronized (this) {
             if (isClosed) {
@@ -87,7 +87,7 @@ public final class Registration implements AutoCloseable {
                 }));
     }
 
-    /// Makes the group know what is the case.
+    /// Registers or deregisters the instance according to its health.
     private CompletableFuture<Void> look() {
         if (!isHealthy()) {
             revoke(takeLease());
@@ -137,7 +137,7 @@ public final class Registration implements AutoCloseable {
         return takeLease();
     }
 
-    /// If no member hears of it, the lease ends when its time is over.
+    /// If the revocation fails, the lease is left to expire.
     private void revoke(@Nullable KeptLease ended) {
         if (ended != null) {
             ended.stop();
@@ -145,7 +145,7 @@ public final class Registration implements AutoCloseable {
         }
     }
 
-    /// Says that the service is no longer there.
+    /// Deregisters the instance.
     @Override
     public void close() {
         var last = end();

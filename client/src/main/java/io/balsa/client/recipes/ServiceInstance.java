@@ -4,11 +4,11 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Somebody who offers a service.
+/// An instance of a service.
 ///
-/// @param id different for each registration
-/// @param address where it is, in a form that its callers know
-/// @param metadata what else they may want to know, such as its zone, its weight or its version
+/// @param id unique for each registration
+/// @param address its address, in a form that its callers understand
+/// @param metadata additional attributes, such as its zone, weight or version
 public record ServiceInstance(
         String service, String id, String address, Map<String, String> metadata) {
     public ServiceInstance {

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// All who offer a service, as this process knows them. While no member can be reached, they stay
-/// as they are.
+/// The locally cached instances of a service. Thread-safe. While no member is reachable, the last
+/// known instances are kept.
 public final class ServiceInstances implements AutoCloseable {
     private final CachedPrefix cache;
     private final Function<KeyValue, ServiceInstance> reader;
@@ -28,7 +28,7 @@ public final class ServiceInstances implements AutoCloseable {
         return state.keyValues().values().stream().map(reader).toList();
     }
 
-    /// One after the other; empty if there is none.
+    /// The next instance, round-robin; empty if there is none.
     public Optional<ServiceInstance> next() {
         var all = all();
         return all.isEmpty()
@@ -36,7 +36,7 @@ public final class ServiceInstances implements AutoCloseable {
                 : Optional.of(all.get(Math.floorMod(turn.getAndIncrement(), all.size())));
     }
 
-    /// Tells a listener who offers the service, now and whenever that changes.
+    /// Calls a listener with all instances, now and after every change.
     public void onChange(Consumer<List<ServiceInstance>> listener) {
         cache.onChange(state -> listener.accept(all(state)));
     }

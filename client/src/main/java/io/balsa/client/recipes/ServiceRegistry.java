@@ -8,12 +8,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/// Services that say where they are, and those who look for them.
+/// Service registration and discovery. Thread-safe.
 ///
 /// An instance is a key `registry/service/id` whose value is its address, or a JSON object with its
-/// address and its metadata. It vanishes when its process is gone.
+/// address and metadata. The key is attached to a lease, so it is deleted when its process dies.
 public final class ServiceRegistry {
-    /// For the names and values of an instance's metadata together: every caller has a copy.
+    /// The limit for the total length of an instance's metadata names and values. Every caller
+    /// caches them.
     public static final int METADATA_CHARACTERS_MAX = 4_096;
 
     private final Recipes recipes;
@@ -24,24 +25,25 @@ public final class ServiceRegistry {
         this.name = name;
     }
 
-    /// Says that a service is at this address, until the answer is closed.
+    /// Registers a service instance at this address, until the result is closed.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public Registration register(String service, String address) {
         return register(service, address, Map.of(), () -> true);
     }
 
-    /// The same while the service is healthy.
+    /// Registers a service instance while it is healthy.
     ///
-    /// @param isHealthy is asked three times in each TTL. If it throws, the service is not healthy
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @param isHealthy called three times per TTL. If it throws, the instance is unhealthy
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public Registration register(String service, String address, BooleanSupplier isHealthy) {
         return register(service, address, Map.of(), isHealthy);
     }
 
-    /// The same with more that callers may want to know, such as the service's zone or version.
+    /// Registers a service instance with metadata, such as its zone or version, while it is
+    /// healthy.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     /// @throws IllegalArgumentException if the metadata is longer than [#METADATA_CHARACTERS_MAX]
     public Registration register(
             String service,
@@ -56,14 +58,15 @@ public final class ServiceRegistry {
         }
     }
 
-    /// The same without a thread that waits. Cancelling the future gives up.
+    /// The non-blocking form of `register`. Cancelling the future abandons the registration.
     public CompletableFuture<Registration> registerAsync(
             String service,
             String address,
             Map<String, String> metadata,
             BooleanSupplier isHealthy) {
         if (service.contains("/")) {
-            throw new IllegalArgumentException("a service has no slash in its name: " + service);
+            throw new IllegalArgumentException(
+                    "a service name must not contain a slash: " + service);
         }
         checkLength(metadata);
         var instance =
@@ -83,14 +86,14 @@ public final class ServiceRegistry {
         }
     }
 
-    /// All who offer a service, kept up to date.
+    /// The instances of a service, kept up to date.
     ///
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public ServiceInstances discover(String service) {
         return BlockingCalls.read(discoverAsync(service));
     }
 
-    /// The same without a thread that waits.
+    /// The non-blocking form of [#discover].
     public CompletableFuture<ServiceInstances> discoverAsync(String service) {
         var prefix = prefix(service);
         return recipes.cacheAsync(prefix)

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The values of a [Configuration], by the rest of their keys after its prefix. Each method names
-/// the key in its error if a value makes no sense.
+/// The values of a [Configuration], by key without the prefix. If a value cannot be parsed, the
+/// accessor throws an [IllegalArgumentException] that names the key.
 ///
-/// @param revision of the group when the values were like this
+/// @param revision the store revision of these values
 public record Settings(Map<String, String> values, long revision) {
-    /// A value as it is written; empty if there is none.
+    /// The raw value; empty if there is none.
     public Optional<String> find(String name) {
         return Optional.ofNullable(values.get(name));
     }
@@ -19,9 +19,9 @@ public record Settings(Map<String, String> values, long revision) {
         return find(name).orElse(otherwise);
     }
 
-    /// A value that must be there.
+    /// A required value.
     ///
-    /// @throws IllegalArgumentException if it is not
+    /// @throws IllegalArgumentException if it is missing
     public String required(String name) {
         return find(name).orElseThrow(() -> new IllegalArgumentException(name + " is missing"));
     }
@@ -44,11 +44,11 @@ public record Settings(Map<String, String> values, long revision) {
         return read(name, "a duration such as PT1.5S", Settings::parseDuration, otherwise);
     }
 
-    /// A value of any other kind.
+    /// Parses a value of any other type.
     ///
-    /// @param form what the value should be, for the error
-    /// @param parser throws an exception if a text is not that
-    /// @throws IllegalArgumentException if it did
+    /// @param form describes the expected format, for the error message
+    /// @param parser throws an exception if the text is invalid
+    /// @throws IllegalArgumentException if the parser threw
     public <T> T read(String name, String form, Function<String, T> parser, T otherwise) {
         var value = values.get(name);
         if (value == null) {

@@ -1,6 +1,6 @@
 package io.balsa.client.recipes;
 
-/// Somebody wrote with the fencing token of a lock that others have got meanwhile.
+/// A write used a fencing token that a later lock holder has superseded.
 public final class StaleTokenException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -8,9 +8,10 @@ public final class StaleTokenException extends RuntimeException {
         super(message);
     }
 
-    /// For whatever a lock protects: lets in only who has the highest token so far.
+    /// The fencing check for any protected resource: accepts only the highest token so far, or a
+    /// higher one.
     ///
-    /// @param what is protected, for the message
+    /// @param what names the resource in the message
     /// @throws StaleTokenException if the token is lower than the highest
     public static void check(long fencingToken, long highest, String what) {
         if (fencingToken < highest) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// Passes on the state of a lease to those who hold something with it.
+/// Forwards a lease's state changes to the listeners of the lock that uses it.
 final class StateListeners implements Consumer<LeaseState> {
     private final List<Consumer<LeaseState>> listeners = new CopyOnWriteArrayList<>();
 

@@ -1,8 +1,8 @@
-/// Locks, elections and other ways in which processes work together.
+/// Locks, elections and other coordination primitives.
 ///
-/// Start with [io.balsa.client.recipes.Recipes]. What a process holds is a [HeldLock]: it tells its
-/// holder in time when others may get it, and has a fencing token for what it protects.
-/// [Acquisition] shows how clients queue up.
+/// Start with [io.balsa.client.recipes.Recipes]. Acquiring one returns a [HeldLock], which warns
+/// its holder before others may acquire it, and has a fencing token for the protected resource.
+/// [Acquisition] implements the wait queues.
 @NullMarked
 package io.balsa.client.recipes;
 

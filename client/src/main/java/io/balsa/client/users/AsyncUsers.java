@@ -37,37 +37,37 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Users, their roles, and what these permit.
+/// Asynchronous management of users, roles and permissions.
 ///
-/// Every future completes within the deadline, with the answer or a [CallFailure], on a thread that
-/// may block.
+/// Thread-safe. Every future completes within the timeout, with the response or a [CallFailure], on
+/// a thread that may block.
 public final class AsyncUsers {
     private final CallContext callContext;
     private final Duration time;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#asyncUsers].
+    /// Internal. Use [io.balsa.client.BalsaClient#asyncUsers].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncUsers(CallContext callContext, Duration time) {
         this.callContext = callContext;
         this.time = time;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public AsyncUsers withTimeout(Duration deadline) {
         return new AsyncUsers(callContext, deadline);
     }
 
-    /// From now on, members ask for permissions. Needs a user `root` with the role `root`.
+    /// Enables authentication. Requires a user `root` with the role `root`.
     public CompletableFuture<Void> enable() {
         return change(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance());
     }
 
-    /// Members ask nobody for permissions any more. Users and roles stay.
+    /// Disables authentication. Users and roles are kept.
     public CompletableFuture<Void> disable() {
         return change(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance());
     }
 
-    /// Replaces the key that signs tokens, for example because a member's disk has leaked. Every
+    /// Rotates the token signing key, for example after a member's disk was compromised. Every
     /// token becomes invalid, and clients log in again. Not available with etcd.
     public CompletableFuture<Void> rotateTokenKey() {
         return change(
@@ -75,7 +75,7 @@ public final class AsyncUsers {
                 RotateTokenKeyRequest.getDefaultInstance());
     }
 
-    /// Do members ask for permissions?
+    /// Whether authentication is enabled.
     public CompletableFuture<Boolean> isEnabled() {
         return read(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance())
                 .thenApply(AuthStatusResponse::getEnabled);
@@ -91,7 +91,7 @@ public final class AsyncUsers {
         return change(AuthGrpc.getUserAddMethod(), request);
     }
 
-    /// Adds a user who shows a certificate with this common name.
+    /// Adds a user who authenticates with a client certificate that has this common name.
     public CompletableFuture<Void> addWithoutPassword(String user) {
         var request =
                 AuthUserAddRequest.newBuilder()
@@ -101,14 +101,14 @@ public final class AsyncUsers {
         return change(AuthGrpc.getUserAddMethod(), request);
     }
 
-    /// Deletes a user. His requests are refused from then on.
+    /// Deletes a user. That user's requests are rejected from then on.
     public CompletableFuture<Void> delete(String user) {
         return change(
                 AuthGrpc.getUserDeleteMethod(),
                 AuthUserDeleteRequest.newBuilder().setName(user).build());
     }
 
-    /// Gives a user another password. The user must log in again.
+    /// Changes a user's password. The user must log in again.
     public CompletableFuture<Void> changePassword(Login user) {
         var request =
                 AuthUserChangePasswordRequest.newBuilder()
@@ -133,27 +133,27 @@ public final class AsyncUsers {
                 .thenApply(List::copyOf);
     }
 
-    /// Gives a user a role. The role `root` permits everything.
+    /// Grants a role to a user. The role `root` has all permissions.
     public CompletableFuture<Void> grantRole(String user, String role) {
         return change(
                 AuthGrpc.getUserGrantRoleMethod(),
                 AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build());
     }
 
-    /// Takes a role from a user.
+    /// Revokes a role from a user.
     public CompletableFuture<Void> revokeRole(String user, String role) {
         return change(
                 AuthGrpc.getUserRevokeRoleMethod(),
                 AuthUserRevokeRoleRequest.newBuilder().setName(user).setRole(role).build());
     }
 
-    /// Adds a role that permits nothing yet.
+    /// Adds a role without permissions.
     public CompletableFuture<Void> addRole(String role) {
         return change(
                 AuthGrpc.getRoleAddMethod(), AuthRoleAddRequest.newBuilder().setName(role).build());
     }
 
-    /// Deletes a role, and takes it from all users.
+    /// Deletes a role and revokes it from all users.
     public CompletableFuture<Void> deleteRole(String role) {
         return change(
                 AuthGrpc.getRoleDeleteMethod(),
@@ -166,7 +166,7 @@ public final class AsyncUsers {
                 .thenApply(answer -> List.copyOf(answer.getRolesList()));
     }
 
-    /// What a role permits, in the order of the keys.
+    /// The permissions of a role, in key order.
     public CompletableFuture<List<Permission>> permissionsOf(String role) {
         return read(
                         AuthGrpc.getRoleGetMethod(),
@@ -175,7 +175,7 @@ public final class AsyncUsers {
                 .thenApply(List::copyOf);
     }
 
-    /// Gives a role a permission. It replaces the one for the same keys.
+    /// Grants a permission to a role, replacing any for the same key range.
     public CompletableFuture<Void> grant(String role, Permission.Type access, KeyRange keys) {
         var permission =
                 Permission.newBuilder()
@@ -190,7 +190,7 @@ public final class AsyncUsers {
                         .build());
     }
 
-    /// Takes the permission for exactly these keys from a role.
+    /// Revokes a role's permission for exactly this key range.
     public CompletableFuture<Void> revoke(String role, KeyRange keys) {
         return change(
                 AuthGrpc.getRoleRevokePermissionMethod(),

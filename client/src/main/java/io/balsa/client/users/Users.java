@@ -9,17 +9,17 @@ import io.balsa.wire.etcd.Permission;
 import java.time.Duration;
 import java.util.List;
 
-/// Like [AsyncUsers], but every method waits for the answer, and throws a [CallFailure] if there is
-/// none in time.
+/// The blocking form of [AsyncUsers]. Thread-safe. Every method throws a [CallFailure] if the call
+/// fails or times out.
 public final class Users {
     private final AsyncUsers users;
 
-    /// For the client, which has one: see [io.balsa.client.BalsaClient#users].
+    /// Internal. Use [io.balsa.client.BalsaClient#users].
     public Users(AsyncUsers users) {
         this.users = users;
     }
 
-    /// A copy with another deadline for each call.
+    /// A copy with a different timeout per call.
     public Users withTimeout(Duration deadline) {
         return new Users(users.withTimeout(deadline));
     }

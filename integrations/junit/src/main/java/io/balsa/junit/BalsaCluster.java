@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/// One or three members in the process of a test, with real disks and sockets.
+/// A JUnit extension that runs one or three members in the test's JVM, with real disks and sockets.
 ///
 ///     @RegisterExtension static final BalsaCluster balsa = BalsaCluster.ofOne();
 ///
@@ -29,8 +29,8 @@ import java.util.NoSuchElementException;
 ///         …
 ///     }
 ///
-/// In a static field, all tests of the class share the members. After each test, faults are undone
-/// and all keys deleted. Otherwise each test has members of its own.
+/// In a static field, all tests of the class share the cluster; after each test, faults are healed
+/// and all keys are deleted. In an instance field, each test gets its own cluster.
 public final class BalsaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     /// Long enough for a busy machine.
@@ -56,13 +56,13 @@ public final class BalsaCluster
         return new BalsaCluster(3);
     }
 
-    /// The addresses of all members for their clients, such as `127.0.0.1:20001`. They stay the
-    /// same while members stop and start.
+    /// The client addresses of all members, such as `127.0.0.1:20001`. They are stable across
+    /// restarts.
     public String[] endpoints() {
         return members.stream().map(BalsaMember::endpoint).toArray(String[]::new);
     }
 
-    /// A client of all members, which is closed when they end.
+    /// A client for all members, which is closed with the cluster.
     public BalsaClient client() {
         if (client == null) {
             client = BalsaClient.of(ClientOptions.of(endpoints()).withTimeout(PATIENCE));
@@ -74,17 +74,18 @@ public final class BalsaCluster
         return List.copyOf(members);
     }
 
-    /// The member that leads. Waits until there is one.
+    /// The current leader. Waits until there is one.
     public BalsaMember leader() {
-        Polling.until("a member leads", () -> members.stream().anyMatch(BalsaMember::isLeading));
+        Polling.until(
+                "a leader is elected", () -> members.stream().anyMatch(BalsaMember::isLeading));
         return members.stream()
                 .filter(BalsaMember::isLeading)
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException("the leader has just changed"));
     }
 
-    /// Separates these members from all others, until [#reconnect]: no message between the two
-    /// sides arrives. Clients still reach all members.
+    /// Partitions these members from all others until [#reconnect]: all messages between the two
+    /// sides are dropped. Clients still reach all members.
     public void partition(BalsaMember... side) {
         var here = List.of(side);
         var there = members.stream().filter(member -> !here.contains(member)).toList();
@@ -97,14 +98,14 @@ public final class BalsaCluster
         members.forEach(member -> member.separateFrom(List.of()));
     }
 
-    /// Ends a lease now, as if nobody had renewed it for too long.
+    /// Revokes a lease, to simulate its expiry.
     public void expire(long lease) {
         try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(PATIENCE))) {
             direct.leases().revoke(lease);
         }
     }
 
-    /// The addresses that work in spite of all faults.
+    /// The addresses that bypass all injected faults.
     private String[] direct() {
         return members.stream()
                 .filter(member -> member.isRunning() && !member.isPaused())
@@ -137,7 +138,7 @@ public final class BalsaCluster
                 () -> members.stream().allMatch(BalsaMember::knowsALeader));
         // Until then, a new member cannot take part in the election of the next leader.
         Polling.until(
-                "the leader counts on all members",
+                "the leader counts all members as voters",
                 () -> members.stream().anyMatch(BalsaMember::countsOnAll));
     }
 

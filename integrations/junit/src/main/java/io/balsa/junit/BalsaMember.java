@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A member of a [BalsaCluster], and what can go wrong with it.
+/// A member of a [BalsaCluster], with fault injection.
 public final class BalsaMember {
-    /// Small, because a member fills its first segment with zeros before it starts.
+    /// Small, because a member zero-fills its first segment at start-up.
     private static final int SEGMENT_BYTES = 4 << 20;
 
     private final int id;
@@ -37,7 +37,7 @@ public final class BalsaMember {
     private boolean hasStarted;
     private @Nullable Server server;
 
-    /// @param ports where the members listen for each other, in the order of their ids
+    /// @param ports the peer ports of all members, in id order
     BalsaMember(int id, List<Integer> ports) throws IOException {
         this.id = id;
         this.ports = ports;
@@ -48,12 +48,12 @@ public final class BalsaMember {
         return id;
     }
 
-    /// Its address for clients.
+    /// Its client address.
     public String endpoint() {
         return "127.0.0.1:" + clients.port();
     }
 
-    /// Starts it again, with the data that it had. Does nothing if it runs.
+    /// Restarts it with its existing data. Does nothing if it is running.
     public void start() throws StartException {
         if (server != null) {
             return;
@@ -64,7 +64,7 @@ public final class BalsaMember {
         settings.put("node.data_dir", folder.toString());
         settings.put("http.listen_addr", "127.0.0.1:0");
         settings.put("raft.log_segment_bytes", "" + SEGMENT_BYTES);
-        // A leader keeps its place even if a busy machine delays it for a moment.
+        // Keeps the leader stable through brief stalls of a busy machine.
         settings.put("raft.election_timeout_ms", "2000");
         if (ports.size() > 1) {
             settings.put("cluster.peers", others());
@@ -77,12 +77,12 @@ public final class BalsaMember {
         clients.forwardTo(started.clientAddress().port());
     }
 
-    /// For streams.
+    /// Like [#start], without the checked exception.
     void startUnchecked() {
         try {
             start();
         } catch (StartException failure) {
-            throw new IllegalStateException("%s does not start".formatted(this), failure);
+            throw new IllegalStateException("%s failed to start".formatted(this), failure);
         }
     }
 
@@ -104,14 +104,14 @@ public final class BalsaMember {
                 .collect(Collectors.joining(","));
     }
 
-    /// Saves a new group the wait for its first election.
+    /// Spares a new cluster the first election timeout.
     void campaign() {
-        if (server != null && ports.size() > 1) { // One that is alone does it by itself.
+        if (server != null && ports.size() > 1) { // A single member elects itself.
             server.campaign();
         }
     }
 
-    /// Stops it. If it leads, another member takes over.
+    /// Stops it. If it is the leader, another member takes over.
     public void stop() {
         if (server != null) {
             server.close();
@@ -119,7 +119,7 @@ public final class BalsaMember {
         }
     }
 
-    /// From now on, it reaches all other members but these.
+    /// Drops all traffic to and from these members.
     void separateFrom(Collection<BalsaMember> others) {
         separated = others.stream().map(other -> MemberId.of(other.id)).collect(Collectors.toSet());
         applySeparation();
@@ -134,20 +134,20 @@ public final class BalsaMember {
         }
     }
 
-    /// Cuts its clients off: their connections break, and new ones, too, until [#heal].
+    /// Closes its client connections, and any new ones, until [#heal].
     public void disconnectClients() {
         clients.cut();
     }
 
-    /// Lets the connections of its clients hang: they stay open, and nothing arrives. New ones
-    /// hang, too, until [#heal].
+    /// Stalls its client connections, including new ones, until [#heal]: they stay open, but no
+    /// data arrives.
     public void freeze() {
         clients.stallAfter(0);
     }
 
-    /// Makes it look like a paused process, until [#heal]: the connections of its clients hang, and
-    /// no message to or from another member arrives. If it leads, the others elect a new leader.
-    /// Its own threads and timers go on.
+    /// Simulates a paused process until [#heal]: its client connections stall, and all peer traffic
+    /// is dropped. If it is the leader, the others elect a new one. Its own threads and timers keep
+    /// running.
     public void pause() {
         freeze();
         isPaused = true;
@@ -182,7 +182,7 @@ public final class BalsaMember {
         return server != null && server.state().leader() != null;
     }
 
-    /// Its address without the simulated network.
+    /// Its address without the fault-injecting proxy.
     String direct() {
         return server == null ? endpoint() : server.clientAddress().toString();
     }

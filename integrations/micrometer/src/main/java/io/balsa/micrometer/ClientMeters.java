@@ -7,15 +7,15 @@ import io.micrometer.core.instrument.Timer;
 
 import java.util.Locale;
 
-/// Measures each attempt of each call of a client, as a timer `balsa.client.attempts`.
+/// Records every attempt of a client's calls in the timer `balsa.client.attempts`.
 ///
 ///     ClientOptions.of(members).withObserver(new ClientMeters(registry))
 ///
 /// | Tag | Value |
 /// | --- | --- |
 /// | `method` | such as `etcdserverpb.KV/Put` |
-/// | `member` | the address that was asked |
-/// | `outcome` | `ok`, or the [io.balsa.client.FailureReason] in small letters |
+/// | `member` | the contacted endpoint |
+/// | `outcome` | `ok`, or the [io.balsa.client.FailureReason] in lower case |
 public final class ClientMeters implements CallObserver {
     private final MeterRegistry registry;
 
@@ -26,7 +26,9 @@ public final class ClientMeters implements CallObserver {
     @Override
     public void onEnd(Attempt attempt) {
         Timer.builder("balsa.client.attempts")
-                .description("Attempts of calls, until a member answered or the client gave up.")
+                .description(
+                        "Latency of each attempt, until the member responded or the"
+                                + " client gave up.")
                 .tag("method", attempt.method())
                 .tag("member", attempt.member().toString())
                 .tag(

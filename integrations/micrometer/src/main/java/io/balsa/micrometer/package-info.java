@@ -1,4 +1,4 @@
-/// What a client does, as meters: see [io.balsa.micrometer.ClientMeters].
+/// Micrometer metrics for the client: see [io.balsa.micrometer.ClientMeters].
 @NullMarked
 package io.balsa.micrometer;
 

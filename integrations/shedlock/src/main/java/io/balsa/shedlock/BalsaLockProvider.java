@@ -23,10 +23,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Runs scheduled tasks once at a time, whichever processes schedule them.
+/// A ShedLock provider: a scheduled task runs in only one process at a time.
 ///
-/// A lock is a key whose lease ends after `lockAtMostFor`. It is the group's clock that counts, and
-/// not those of the processes.
+/// A lock is a key whose lease expires after `lockAtMostFor`. Expiry uses the cluster's clock, not
+/// those of the processes.
 public final class BalsaLockProvider implements ExtensibleLockProvider {
     private static final String PREFIX = "shedlock/";
 
@@ -38,7 +38,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         this(client, PREFIX);
     }
 
-    /// @param prefix the beginning of the keys
+    /// @param prefix the prefix of the lock keys
     public BalsaLockProvider(BalsaClient client, String prefix) {
         this.client = client;
         this.prefix = prefix;
@@ -51,7 +51,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
                 .map(lease -> new Held(configuration, key, lease));
     }
 
-    /// Writes a key that ends after `time`, if the condition holds. Returns its lease.
+    /// Writes a key that expires after `time`, if the condition holds. Returns its lease.
     private Optional<Long> write(ByteString key, Condition condition, Duration time) {
         var lease = client.leases().grant(time);
         var put = Operation.put(key, ByteString.copyFromUtf8(Utils.getHostname()), lease.id());
@@ -62,8 +62,8 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             revoke(lease.id());
             return Optional.empty();
         } finally {
-            // Members may grant more than a short time. Not before the write, which needs the
-            // lease.
+            // The cluster may grant more than a short TTL. Schedule the revocation only after the
+            // write, which needs the lease.
             if (lease.ttl().compareTo(time) > 0) {
                 CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS)
                         .execute(() -> revoke(lease.id()));
@@ -71,7 +71,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         }
     }
 
-    /// If that fails, the lease has ended before, or ends when its time is over.
+    /// If this fails, the lease has already expired, or is left to expire.
     private void revoke(long lease) {
         client.asyncLeases().revoke(lease).exceptionally(ended -> null).join();
     }
@@ -86,7 +86,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             this.lease = lease;
         }
 
-        /// Is it still this one?
+        /// The key is still attached to this lease.
         private Condition isHeld() {
             return Condition.compare(KeyRange.of(key), Attribute.LEASE, Relation.EQUAL, lease);
         }

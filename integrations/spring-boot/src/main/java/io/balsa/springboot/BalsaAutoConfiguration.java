@@ -19,8 +19,8 @@ import org.springframework.integration.support.locks.LockRegistry;
 
 import java.util.UUID;
 
-/// What a program gets: a client, its recipes, locks, a leader if it wants one, and settings that
-/// change while it runs. A bean of its own replaces each of them.
+/// Auto-configures a client, its recipes, a lock registry, an optional leader election, and dynamic
+/// configuration. Each bean backs off if the application defines its own.
 @AutoConfiguration
 @EnableConfigurationProperties(BalsaProperties.class)
 public final class BalsaAutoConfiguration {
@@ -33,21 +33,21 @@ public final class BalsaAutoConfiguration {
             return ConfiguredClient.of(properties);
         }
 
-        /// Ends with the [ConfiguredClient].
+        /// Closed by the [ConfiguredClient].
         @Bean(destroyMethod = "")
         BalsaClient balsaClient(ConfiguredClient configured) {
             return configured.client();
         }
     }
 
-    /// Locks, elections, services, settings.
+    /// Locks, elections, service discovery and dynamic configuration.
     @Bean
     @ConditionalOnMissingBean
     Recipes balsaRecipes(BalsaClient client) {
         return client.recipes();
     }
 
-    /// Locks for Spring Integration and for the program.
+    /// Locks for Spring Integration and for the application.
     @Bean
     @ConditionalOnMissingBean(LockRegistry.class)
     BalsaLockRegistry balsaLockRegistry(Recipes recipes, BalsaProperties properties) {
@@ -55,7 +55,8 @@ public final class BalsaAutoConfiguration {
         return new BalsaLockRegistry(recipes.withTtl(locks.ttl()), locks.prefix());
     }
 
-    /// Tells the program with Spring's `OnGrantedEvent` and `OnRevokedEvent` whether it leads.
+    /// Publishes Spring's `OnGrantedEvent` and `OnRevokedEvent` when the application gains or loses
+    /// leadership.
     @Bean
     @ConditionalOnProperty("balsa.leader.role")
     @ConditionalOnMissingBean

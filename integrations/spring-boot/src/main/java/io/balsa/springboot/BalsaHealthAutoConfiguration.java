@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/// Shows under `balsa` in the health of a program whether the group answers.
+/// Adds the cluster's availability to the application's health, under `balsa`.
 @AutoConfiguration(after = BalsaAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
 @ConditionalOnProperty(name = "management.health.balsa.enabled", matchIfMissing = true)

@@ -8,18 +8,18 @@ import org.springframework.boot.health.contributor.Health;
 
 import java.time.Duration;
 
-/// Reads a key, which a majority of the members has to confirm.
+/// Performs a linearizable read, which requires a quorum.
 final class BalsaHealthIndicator extends AbstractHealthIndicator {
-    /// Those who ask do not wait for long.
+    /// Health probes have short timeouts.
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /// As `etcdctl endpoint health`, so that a user needs one permission for both.
+    /// The key that `etcdctl endpoint health` reads, so that one permission covers both.
     private static final String KEY = "health";
 
     private final BalsaClient client;
 
     BalsaHealthIndicator(BalsaClient client) {
-        super("the group does not answer");
+        super("the cluster is unavailable");
         this.client = client;
     }
 

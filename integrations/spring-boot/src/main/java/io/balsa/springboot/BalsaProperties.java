@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// The properties of a program that begin with `balsa`.
+/// The application's `balsa.*` properties.
 ///
-/// @param endpoints the members, such as `10.0.0.1:2379`
-/// @param timeout the time for a call, with all its attempts
-/// @param user who makes the calls; null if members require none
+/// @param endpoints the members' client addresses, such as `10.0.0.1:2379`
+/// @param timeout the timeout of a call, including all retries
+/// @param user the user to authenticate as; null if authentication is disabled
 /// @param password the password of `user`
-/// @param tls protects the connections; null for none
-/// @param locks the locks of the `LockRegistry`
-/// @param leader an election in which the program takes part; null for none
+/// @param tls TLS settings; null for plaintext
+/// @param locks the settings of the `LockRegistry`
+/// @param leader the leader election that the application takes part in; null for none
 @ConfigurationProperties("balsa")
 public record BalsaProperties(
         @DefaultValue("127.0.0.1:2379") List<String> endpoints,
@@ -29,11 +29,11 @@ public record BalsaProperties(
         @Nullable Tls tls,
         @DefaultValue Locks locks,
         @Nullable Leader leader) {
-    /// Files in the PEM format.
+    /// PEM files for TLS.
     ///
-    /// @param caFile the certificates of trusted authorities; null for the JDK's defaults
-    /// @param certFile the program's own certificate; null for none
-    /// @param keyFile the key of `certFile`
+    /// @param caFile the trusted CA certificates; null for the JDK's defaults
+    /// @param certFile the client certificate; null for none
+    /// @param keyFile the private key of `certFile`
     public record Tls(@Nullable Path caFile, @Nullable Path certFile, @Nullable Path keyFile) {
         TlsFiles files() {
             if (certFile != null && keyFile != null) {
@@ -43,19 +43,19 @@ public record BalsaProperties(
                 return new TlsFiles(null, caFile);
             }
             throw new IllegalArgumentException(
-                    "balsa.tls.cert-file and balsa.tls.key-file need each other");
+                    "balsa.tls.cert-file and balsa.tls.key-file must be set together");
         }
     }
 
-    /// Where the locks are, and for how long.
+    /// The settings of the lock registry.
     ///
-    /// @param prefix the beginning of the names of all locks
+    /// @param prefix the prefix of all lock names
     /// @param ttl the time until others may take over from a process that has died
     public record Locks(@DefaultValue("locks/") String prefix, @DefaultValue("15s") Duration ttl) {}
 
-    /// An election.
+    /// A leader election.
     ///
-    /// @param role what the leader does, such as `reports`; one program leads for each role
+    /// @param role the election's name, such as `reports`; each role has one leader
     public record Leader(String role) {}
 
     /// For a client without TLS.
@@ -64,7 +64,7 @@ public record BalsaProperties(
         return user == null ? options : options.withLogin(new ClientOptions.Login(user, password));
     }
 
-    /// Does not show the password.
+    /// Omits the password.
     @Override
     public String toString() {
         return "members " + endpoints;

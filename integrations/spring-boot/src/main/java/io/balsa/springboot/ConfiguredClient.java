@@ -7,7 +7,7 @@ import io.balsa.tls.TlsException;
 
 import org.jspecify.annotations.Nullable;
 
-/// A client for the properties of the program, with its certificates.
+/// A client built from the application's properties, with the TLS credentials that it owns.
 record ConfiguredClient(BalsaClient client, @Nullable Credentials credentials)
         implements AutoCloseable {
     static ConfiguredClient of(BalsaProperties properties) {

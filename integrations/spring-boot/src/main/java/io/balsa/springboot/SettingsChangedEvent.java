@@ -4,8 +4,8 @@ import org.springframework.context.ApplicationEvent;
 
 import java.util.Map;
 
-/// Imported settings have changed. The environment and beans with `@ConfigurationProperties`
-/// already have the new ones.
+/// Published when imported settings have changed. The environment and `@ConfigurationProperties`
+/// beans already have the new values.
 public final class SettingsChangedEvent extends ApplicationEvent {
     private static final long serialVersionUID = 1;
 
@@ -16,7 +16,7 @@ public final class SettingsChangedEvent extends ApplicationEvent {
         this.settings = settings;
     }
 
-    /// All imported settings of this location, by the names of the properties.
+    /// All imported settings of this location, by property name.
     public Map<String, String> settings() {
         return settings;
     }

@@ -9,10 +9,10 @@ import org.springframework.boot.context.config.ConfigDataResourceNotFoundExcepti
 
 import java.util.List;
 
-/// Loads a [SettingsLocation], and keeps the connection that tells what changes.
+/// Loads a [SettingsLocation], and keeps its client open to watch for changes.
 final class SettingsLoader implements ConfigDataLoader<SettingsLocation> {
-    /// @throws ConfigDataResourceNotFoundException if no member answers; the program starts without
-    ///   these settings then if they are `optional:`
+    /// @throws ConfigDataResourceNotFoundException if the cluster is unavailable; with `optional:`,
+    ///   the application then starts without these settings
     @Override
     public ConfigData load(ConfigDataLoaderContext context, SettingsLocation location) {
         var client = ConfiguredClient.of(location.properties());

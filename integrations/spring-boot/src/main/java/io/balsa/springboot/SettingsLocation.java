@@ -2,7 +2,7 @@ package io.balsa.springboot;
 
 import org.springframework.boot.context.config.ConfigDataResource;
 
-/// The keys that a program imports as properties, and the members that have them.
+/// The key prefix that an application imports as properties, and the cluster to read it from.
 final class SettingsLocation extends ConfigDataResource {
     private final String prefix;
     private final BalsaProperties properties;

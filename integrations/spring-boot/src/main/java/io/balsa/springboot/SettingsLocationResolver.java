@@ -6,7 +6,7 @@ import org.springframework.boot.context.config.ConfigDataLocationResolverContext
 
 import java.util.List;
 
-/// Understands `spring.config.import=balsa:PREFIX`.
+/// Resolves `spring.config.import=balsa:PREFIX`.
 final class SettingsLocationResolver implements ConfigDataLocationResolver<SettingsLocation> {
     private static final String SCHEME = "balsa:";
 

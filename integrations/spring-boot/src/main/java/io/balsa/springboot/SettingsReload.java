@@ -11,10 +11,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.util.List;
 import java.util.Map;
 
-/// Passes changes of imported settings on to the program, and ends their connections with it.
+/// Propagates changes of imported settings to the application, and closes their clients on
+/// shutdown.
 ///
-/// A bean with `@ConfigurationProperties` and setters gets the new values. One that was built by
-/// its constructor stays as it is.
+/// `@ConfigurationProperties` beans with setters are rebound. Constructor-bound beans keep their
+/// values.
 final class SettingsReload implements SmartInitializingSingleton, DisposableBean {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsReload.class);
 

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Keys as properties, as they are now. The key `shop/settings/orders/max` is the property
-/// `orders.max` if `shop/settings/` was imported.
+/// Exposes the current keys as properties. If `shop/settings/` was imported, the key
+/// `shop/settings/orders/max` is the property `orders.max`.
 final class SettingsSource extends EnumerablePropertySource<Configuration<Map<String, String>>>
         implements AutoCloseable {
     private final ConfiguredClient client;
@@ -21,8 +21,8 @@ final class SettingsSource extends EnumerablePropertySource<Configuration<Map<St
         this.client = client;
     }
 
-    /// @param client belongs to the source from now on
-    /// @throws io.balsa.client.CallFailure if no member answers
+    /// @param client owned by the source from now on
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     static SettingsSource load(SettingsLocation location, ConfiguredClient client) {
         var settings =
                 client.client()

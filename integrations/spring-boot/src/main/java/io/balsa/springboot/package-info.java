@@ -1,5 +1,5 @@
-/// Balsa in a program with Spring Boot. [io.balsa.springboot.BalsaProperties] says what can be
-/// configured, [io.balsa.springboot.BalsaAutoConfiguration] what the program gets.
+/// The Spring Boot starter. [io.balsa.springboot.BalsaProperties] lists the properties, and
+/// [io.balsa.springboot.BalsaAutoConfiguration] the beans.
 @NullMarked
 package io.balsa.springboot;
 

@@ -8,31 +8,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
 
-/// Locks in Balsa or etcd for Spring Integration, such as for its aggregators and for
+/// A Spring Integration `LockRegistry` backed by Balsa or etcd, for example for aggregators and for
 /// `LockRegistryLeaderInitiator`.
 ///
-/// A process that dies keeps its locks for the TTL of the [Recipes]. Releasing a lock that was lost
-/// before throws an [IllegalStateException], because others may have had it meanwhile.
+/// The locks of a process that dies are released after the TTL of the [Recipes]. Unlocking a lock
+/// that was lost throws an [IllegalStateException], because others may have held it meanwhile.
 public final class BalsaLockRegistry implements LockRegistry<Lock> {
-    /// Spring's locks have many names, and those that nobody uses cost little.
+    /// Bounds the cache of lock objects. Spring uses many lock names, and idle locks cost little.
     private static final int LOCKS_MAX = 100_000;
 
     private final Recipes recipes;
     private final String prefix;
     private final ConcurrentMap<String, Lock> locks = new ConcurrentHashMap<>();
 
-    /// @param recipes of a client, with the wanted TTL
-    /// @param prefix the beginning of the names of the locks, such as `orders/locks/`
+    /// @param recipes a client's recipes, with the desired TTL
+    /// @param prefix the prefix of the lock names, such as `orders/locks/`
     public BalsaLockRegistry(Recipes recipes, String prefix) {
         this.recipes = recipes;
         this.prefix = prefix;
     }
 
-    /// The lock for this key, which must have a text of its own.
+    /// The lock for this key, whose `toString()` must identify it.
     @Override
     public Lock obtain(Object lockKey) {
         if (locks.size() > LOCKS_MAX) {
-            locks.clear(); // Whoever holds one has it still, and the group knows the others.
+            locks.clear(); // Holders keep their references, and the lock state is in the cluster.
         }
         return locks.computeIfAbsent(
                 lockKey.toString(), name -> recipes.lock(prefix + name).asJavaLock());

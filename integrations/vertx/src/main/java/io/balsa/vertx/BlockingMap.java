@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 
-/// A [KeysMap] whose methods wait for the group. Vert.x notes in one which node runs what.
+/// A blocking view of a [KeysMap]. Vert.x uses one to track which node runs which verticle.
 final class BlockingMap<K, V> extends AbstractMap<K, V> {
     private final KeysMap<K, V> entries;
 
@@ -42,7 +42,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> {
         entries.clear().join();
     }
 
-    /// The entries as they are now. Changing the set changes nothing else.
+    /// A snapshot of the entries, not a live view.
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
         return Collections.unmodifiableMap(entries.entries().join()).entrySet();

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The nodes of the cluster, as this process knows them.
+/// The locally cached list of the Vert.x cluster's nodes.
 final class ClusterNodes implements AutoCloseable {
     private final int prefixLength;
     private final String self;

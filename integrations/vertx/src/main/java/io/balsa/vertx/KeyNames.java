@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 
-/// The names of the keys that the nodes of a cluster share.
+/// The names of the keys that the nodes of a Vert.x cluster share.
 ///
-/// @param prefix the beginning of all of them
+/// @param prefix their common prefix
 record KeyNames(String prefix) {
     String nodes() {
         return prefix + "nodes/";
@@ -17,7 +17,7 @@ record KeyNames(String prefix) {
         return prefix + "subscriptions/";
     }
 
-    /// The keys of those who want messages to this address.
+    /// The key prefix of the subscriptions to this address.
     String subscriptions(String address) {
         return subscriptions() + encoded(address) + "/";
     }
@@ -41,7 +41,7 @@ record KeyNames(String prefix) {
         return prefix + "counters/" + encoded(name);
     }
 
-    /// Without a slash, so that no name begins with another one and a slash.
+    /// Escapes slashes, so that no name is nested under another.
     private static String encoded(String name) {
         return URLEncoder.encode(name, UTF_8);
     }

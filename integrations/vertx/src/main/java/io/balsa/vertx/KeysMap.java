@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// A map of Vert.x: each of its entries is a key of the group.
+/// A Vert.x map that stores each entry as a key.
 ///
-/// @param prefix the beginning of the keys
+/// @param prefix the prefix of the keys
 record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
     KeysMap(AsyncKeys keys, AsyncLeases leases, String prefix) {
         this(keys, leases, ByteString.copyFromUtf8(prefix));
@@ -42,9 +42,9 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
         return ValueFormat.decode(pair.value());
     }
 
-    /// Writes an entry if the condition holds, and gives the value that it had before.
+    /// Writes an entry if the condition holds, and returns the previous value.
     ///
-    /// @param millis how long it stays; 0 for ever
+    /// @param millis the entry's TTL; 0 for none
     CompletableFuture<Change<V>> put(
             K key, V value, long millis, Function<ByteString, Condition[]> when) {
         var name = key(key);
@@ -59,21 +59,21 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
                                         (change, failure) -> revokeAfter(millis, lease.id())));
     }
 
-    /// Leases may live for longer than is asked for, so this process ends the entry in time,
-    /// counted from its write. If it dies before, the entry ends with the lease.
+    /// The cluster may grant a longer TTL than requested, so this process revokes the lease on
+    /// time, measured from the write. If the process dies first, the entry expires with the lease.
     private void revokeAfter(long millis, long lease) {
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
                 .execute(() -> Results.ignore(leases.revoke(lease)));
     }
 
-    /// Removes an entry if the condition holds, and gives the value that it had.
+    /// Removes an entry if the condition holds, and returns the previous value.
     CompletableFuture<Change<V>> remove(K key, Function<ByteString, Condition[]> when) {
         var name = key(key);
         return change(name, when, Operation.delete(KeyRange.of(name)));
     }
 
-    /// @param isMade did the condition hold?
-    /// @param before the value until then; null for none
+    /// @param succeeded whether the condition held
+    /// @param before the previous value; null for none
     record Change<V>(boolean isMade, @Nullable V before) {}
 
     private CompletableFuture<Change<V>> change(

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// The keys that say that a node is there and what it wants. They end with the node.
+/// The ephemeral keys of a node: its registration and its subscriptions.
 ///
-/// If their lease is lost, because the group did not hear the node for too long, it writes them
-/// again as soon as it can.
+/// If their lease is lost, because the node was disconnected for too long, it rewrites them as soon
+/// as it can.
 final class NodeKeys {
     private static final Logger LOG = LoggerFactory.getLogger(NodeKeys.class);
 
@@ -30,14 +30,14 @@ final class NodeKeys {
     private final Duration ttl;
     private final Runnable onReturn;
 
-    // What follows is guarded by this. Keys are written again in their first order, so that others
-    // know the node's address before its subscriptions.
+    // The fields below are guarded by this. Keys are rewritten in their original order, so that
+    // others learn the node's address before its subscriptions.
     private final Map<String, ByteString> keys = new LinkedHashMap<>();
     private CompletableFuture<KeptLease> lease;
     private boolean isClosed;
 
-    /// @param ttl how long the keys stay after the process has died
-    /// @param onReturn is called after others may have missed the node for a while
+    /// @param ttl how long the keys outlive the process
+    /// @param onReturn called after the node has re-registered
     NodeKeys(BalsaClient client, Duration ttl, Runnable onReturn) {
         this.client = client;
         this.ttl = ttl;
@@ -72,7 +72,9 @@ final class NodeKeys {
                 if (!writeAgain()) {
                     return;
                 }
-                LOG.warn("others may have missed this node for a while: its lease had ended");
+                LOG.warn(
+                        "this node's lease expired, so other nodes may have considered it"
+                                + " down; it has re-registered");
                 onReturn.run();
                 return;
             } catch (CompletionException failure) {
@@ -80,7 +82,7 @@ final class NodeKeys {
                         && call.reason() == FailureReason.CLOSED) {
                     return;
                 }
-                LOG.warn("this node cannot come back yet: {}", failure.getMessage());
+                LOG.warn("this node cannot re-register yet: {}", failure.getMessage());
             }
         }
     }

@@ -8,7 +8,7 @@ import io.vertx.core.shareddata.Counter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/// A [DistributedCounter] as Vert.x wants it.
+/// Adapts a [DistributedCounter] to Vert.x.
 record SharedCounter(Vertx vertx, DistributedCounter number) implements Counter {
     private <T> Future<T> blocking(Callable<T> work) {
         return vertx.executeBlocking(work, false).map(Objects::requireNonNull);

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// A [KeysMap] as Vert.x wants it.
+/// Adapts a [KeysMap] to Vert.x.
 final class SharedMap<K, V> implements AsyncMap<K, V> {
     private static final long FOR_EVER = 0;
 

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Who wants messages to which address. Those of all nodes are keys of the group, of which this
-/// process has a copy. Some are for this node alone.
+/// The event bus subscriptions by address. Cluster-wide subscriptions are keys, which this process
+/// caches; local-only ones are kept in memory.
 final class Subscriptions implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -68,10 +68,11 @@ final class Subscriptions implements AutoCloseable {
         tell(address);
     }
 
-    /// Those for an address, including all that were made before this was called. Waits for them.
+    /// The subscriptions to an address, including all made before this call. Blocks until the cache
+    /// has them.
     List<RegistrationInfo> latest(String address) {
         if (!all.refresh(PATIENCE)) {
-            throw new IllegalStateException("the group does not tell who listens to " + address);
+            throw new IllegalStateException("timed out reading the subscriptions to " + address);
         }
         return known(address);
     }

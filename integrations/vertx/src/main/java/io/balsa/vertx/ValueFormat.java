@@ -16,7 +16,7 @@ import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.UncheckedIOException;
 
-/// The keys and values of Vert.x's maps as bytes. Text stays readable.
+/// Encodes the keys and values of Vert.x maps. Strings stay human-readable.
 final class ValueFormat {
     private static final byte TEXT = 't';
     private static final byte CLUSTER_SERIALIZABLE = 'c';
@@ -64,7 +64,8 @@ final class ValueFormat {
                                         "these bytes were not written by Vert.x: " + bytes);
                     };
         } catch (IOException | ReflectiveOperationException unknown) {
-            throw new IllegalStateException("a value of a type that is not known here", unknown);
+            throw new IllegalStateException(
+                    "cannot deserialize a value of an unknown type", unknown);
         }
     }
 
@@ -92,7 +93,7 @@ final class ValueFormat {
                 name, true, loader == null ? ValueFormat.class.getClassLoader() : loader);
     }
 
-    /// Finds the classes of the program, which may have a class loader of its own.
+    /// Resolves classes with the application's class loader.
     private static final class TypesOfProgram extends ObjectInputStream {
         TypesOfProgram(InputStream in) throws IOException {
             super(in);

@@ -31,14 +31,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Connects programs with Vert.x through a group of Balsa, or of etcd.
+/// A Vert.x cluster manager backed by Balsa or etcd.
 ///
 ///     var manager = new VertxCluster(client, "shop/");
 ///     Vertx.builder().withClusterManager(manager).buildClustered()
 ///
-/// Nodes, subscriptions of the event bus, maps, counters and locks are keys of the group. Vert.x
-/// allows objects of any serializable class in its maps: only programs that trust each other may
-/// write below the prefix.
+/// Nodes, event bus subscriptions, maps, counters and locks are stored as keys. Vert.x allows
+/// objects of any serializable class in its maps, so only mutually trusted applications may have
+/// write access to the prefix.
 public final class VertxCluster implements ClusterManager {
     /// Longer than an election takes.
     private static final Duration TTL = Duration.ofSeconds(15);
@@ -54,16 +54,16 @@ public final class VertxCluster implements ClusterManager {
     private volatile @Nullable NodeInfo nodeInfo;
     private volatile @Nullable Joined joined;
 
-    /// What the node has while it belongs to the cluster.
+    /// The node's state while it belongs to the cluster.
     private record Joined(NodeKeys keys, ClusterNodes nodes, Subscriptions subscriptions) {}
 
-    /// @param client stays open as long as Vert.x; several nodes of a process can share one
-    /// @param prefix the beginning of all keys of this cluster
+    /// @param client must stay open as long as Vert.x; several nodes of a process can share one
+    /// @param prefix the prefix of all keys of this Vert.x cluster
     public VertxCluster(BalsaClient client, String prefix) {
         this(client, prefix, TTL);
     }
 
-    /// @param ttl the time until the others miss a process that has died
+    /// @param ttl the time until other nodes detect that this process has died
     public VertxCluster(BalsaClient client, String prefix, Duration ttl) {
         this.client = client;
         this.names = new KeyNames(prefix);
@@ -188,7 +188,7 @@ public final class VertxCluster implements ClusterManager {
 
     private static NodeInfo info(String id, Optional<KeyValue> pair) {
         if (pair.isEmpty() || pair.get().value().isEmpty()) {
-            throw new VertxException("there is no node " + id, true);
+            throw new VertxException("no such node: " + id, true);
         }
         var info = new NodeInfo();
         info.readFromBuffer(0, Buffer.buffer(pair.get().value().toByteArray()));

@@ -1,4 +1,4 @@
-/// Balsa or etcd as the cluster of Vert.x: start with [io.balsa.vertx.VertxCluster].
+/// A Vert.x cluster manager for Balsa or etcd: start with [io.balsa.vertx.VertxCluster].
 @NullMarked
 package io.balsa.vertx;
 

@@ -18,15 +18,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A whole member inside a program: its store, its log, and its part in the group.
+/// A complete member, with its store, log and Raft node, embedded in an application. Thread-safe.
 ///
 ///     try (var member = EmbeddedMember.start(Path.of("data"))) {
 ///         var lock = member.client().recipes().lock("report").acquire();
 ///         …
 ///     }
 ///
-/// Its client has everything that other clients have, and needs no socket. Several members can live
-/// in one process.
+/// Its client has the full API and needs no socket. Several members can run in one process.
 public final class EmbeddedMember implements AutoCloseable {
     private final Server server;
     private final io.grpc.Server services;
@@ -51,22 +50,23 @@ public final class EmbeddedMember implements AutoCloseable {
         try {
             return builder.build().start();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("the name is taken", impossible);
+            throw new UncheckedIOException(
+                    "the in-process server name is already in use", impossible);
         }
     }
 
-    /// Starts a member that is alone in its group and opens no port.
+    /// Starts a single-member cluster that opens no port.
     ///
-    /// @param folder for its data; created if it does not exist
-    /// @throws StartException when it cannot start, for example because another member uses the
-    ///   folder
+    /// @param directory the data directory; created if it does not exist
+    /// @throws StartException if it cannot start, for example because another member uses the
+    ///   directory
     public static EmbeddedMember start(Path folder) throws StartException {
         return start(MemberOptions.standalone(folder));
     }
 
-    /// Starts a member. Calls of its client wait until the group has a leader.
+    /// Starts a member. Its client's calls wait until the cluster has a leader.
     ///
-    /// @throws StartException when it cannot start; everything is closed then
+    /// @throws StartException if it cannot start; all resources are then released
     /// @throws IllegalArgumentException if a setting is invalid; the message says why
     public static EmbeddedMember start(MemberOptions options) throws StartException {
         return new EmbeddedMember(Server.start(config(options), options.ports()));
@@ -80,32 +80,33 @@ public final class EmbeddedMember implements AutoCloseable {
         }
     }
 
-    /// A client of this member, which ends with it.
+    /// The in-process client of this member, which is closed with it.
     public BalsaClient client() {
         return client;
     }
 
-    /// For clients of your own, for example with a login: `BalsaClient.of(…)`. Close them before
-    /// the member.
+    /// Options for additional in-process clients, for example with a login: `BalsaClient.of(…)`.
+    /// Close them before the member.
     public ClientOptions clientOptions() {
         return clientOptions;
     }
 
-    /// Where it listens for clients in other processes, such as `127.0.0.1:2379`.
+    /// The client address for other processes, such as `127.0.0.1:2379`; empty if it has no client
+    /// port.
     public Optional<String> endpoint() {
         return Optional.of(server.clientAddress())
                 .filter(address -> address.port() != 0)
                 .map(Address::toString);
     }
 
-    /// Completes when the member has ended: normally after [#close], or exceptionally with the
-    /// reason if it had to stop by itself, for example because its disk failed.
+    /// Completes when the member has stopped: normally after [#close], or exceptionally after a
+    /// fatal error such as a disk failure.
     public CompletableFuture<Void> termination() {
         return server.termination();
     }
 
-    /// Ends calls of its client, lets another member lead if this one does, and stops. Returns when
-    /// everything is closed.
+    /// Fails its client's calls in flight, transfers leadership if this member is the leader, and
+    /// stops. Returns when everything is closed.
     @Override
     public void close() {
         client.close();

@@ -7,41 +7,41 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// How an [EmbeddedMember] starts.
+/// The options of an [EmbeddedMember]. Immutable.
 ///
-/// @param settings by their keys, as in the configuration of a server
+/// @param settings by configuration key, as for a server
 /// @param ports which ports it opens
 public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     private static final String ANY_PORT = "127.0.0.1:0";
 
-    /// Smaller than that of a server, because a member writes zeros to the first before it starts.
+    /// Smaller than a server's, because a member zero-fills its first segment at start-up.
     private static final String LOG_SEGMENT_BYTES = Integer.toString(16 << 20);
 
     public MemberOptions {
         settings = Map.copyOf(settings);
     }
 
-    /// A member that is alone in its group and opens no port.
+    /// A single-member cluster that opens no port.
     ///
-    /// @param folder for its data; created if it does not exist
+    /// @param directory the data directory; created if it does not exist
     public static MemberOptions standalone(Path folder) {
         return new MemberOptions(usual(folder), OpenPorts.NONE).with("node.listen_addr", ANY_PORT);
     }
 
-    /// One of several members, each in a process of its own. The group exists as soon as a majority
-    /// of them runs.
+    /// One member of a cluster of several, each in its own process. The cluster is available once a
+    /// majority is running.
     ///
-    /// @param folder for its data; created if it does not exist
-    /// @param id which of the members it is
-    /// @param members the first members of the group: their ids, and the addresses where they
-    ///   listen for each other, such as `10.0.0.1:2380`. The same on all of them
-    /// @throws IllegalArgumentException if it is none of them
+    /// @param directory the data directory; created if it does not exist
+    /// @param id this member's id
+    /// @param members the ids and peer addresses of the initial members, such as `10.0.0.1:2380`.
+    ///   Must be identical on all of them
+    /// @throws IllegalArgumentException if `id` is not among `members`
     public static MemberOptions ofCluster(Path folder, long id, Map<Long, String> members) {
         var others = new TreeMap<>(members);
         var listen = others.remove(id);
         if (listen == null) {
             throw new IllegalArgumentException(
-                    "member %d is none of the members %s".formatted(id, members.keySet()));
+                    "member %d is not among the members %s".formatted(id, members.keySet()));
         }
         var peers = new StringBuilder();
         others.forEach((other, address) ->
@@ -64,16 +64,17 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
                 LOG_SEGMENT_BYTES);
     }
 
-    /// The same, with a port for clients in other processes, `balsa` and browsers.
+    /// A copy that opens a client port for other processes, the `balsa` command and the web
+    /// console.
     ///
-    /// @param address such as `127.0.0.1:2379`; port 0 means any that is free
+    /// @param address such as `127.0.0.1:2379`; port 0 selects a free port
     public MemberOptions withClientPort(String address) {
         return new MemberOptions(with("http.listen_addr", address).settings, OpenPorts.ALL);
     }
 
-    /// The same, with another setting.
+    /// A copy with one more setting.
     ///
-    /// @param key one of docs/operate/configuration.md, such as `raft.election_timeout_ms`
+    /// @param key a key from docs/operate/configuration.md, such as `raft.election_timeout_ms`
     public MemberOptions with(String key, String value) {
         var changed = new HashMap<>(settings);
         changed.put(key, value);

@@ -1,4 +1,4 @@
-/// A member inside a Java program: start with [io.balsa.embedded.EmbeddedMember].
+/// A member embedded in a Java application: start with [io.balsa.embedded.EmbeddedMember].
 @NullMarked
 package io.balsa.embedded;
 
