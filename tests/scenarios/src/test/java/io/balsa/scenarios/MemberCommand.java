@@ -54,6 +54,14 @@ public final class MemberCommand {
         return COMMAND;
     }
 
+    /// The command that runs another main class of the tests, with the same JVM options.
+    public static List<String> java(Class<?> main) {
+        var command = new ArrayList<>(OPTIONS);
+        command.addAll(
+                List.of("-classpath", System.getProperty("java.class.path"), main.getName()));
+        return command;
+    }
+
     /// Writes a script that does what the launcher `balsa` does.
     ///
     /// @param first what it does before that, in the language of the shell; it can change the

@@ -12,11 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// One of the scripts in `scripts` or in this folder, as a process that leaves nothing behind
-/// outside its folder. Its members run the classes of this build.
+/// One of the scripts in `scripts`, as a process that writes only to its own directory. Its members
+/// run the classes of this build.
 final class Script implements AutoCloseable {
     private static final Path SCRIPTS = Path.of("../..", "scripts").toAbsolutePath().normalize();
-    private static final Path FAULTS = Path.of("").toAbsolutePath();
 
     private static final long END_SECONDS_MAX = 240;
 
@@ -56,7 +55,7 @@ final class Script implements AutoCloseable {
         var output = folder.resolve("output.txt");
         var ports = FreePorts.choose(PORTS);
         var builder =
-                new ProcessBuilder("bash", path(name).toString())
+                new ProcessBuilder("bash", SCRIPTS.resolve(name).toString())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         builder.environment()
@@ -65,14 +64,9 @@ final class Script implements AutoCloseable {
         builder.environment().put("TMPDIR", folder.toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("BALSA", launcher(folder, options).toString());
-        builder.environment().put("MEMBER_CLASSPATH", System.getProperty("java.class.path"));
+
         builder.environment().put("DEADLINE_SECONDS", "" + Polling.PATIENCE.toSeconds());
         return new Script(output, ports, builder.start());
-    }
-
-    private static Path path(String name) {
-        var fault = FAULTS.resolve(name);
-        return Files.exists(fault) ? fault : SCRIPTS.resolve(name);
     }
 
     /// What it may give to its members.

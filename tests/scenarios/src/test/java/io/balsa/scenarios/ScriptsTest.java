@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.balsa.raft.testkit.network.FreePorts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /// Checks that scripts exit with 0 only when everything went well, and that nothing that they
 /// started stays behind.
+@Tag("nightly")
 class ScriptsTest {
     private static final Pattern PROCESS = Pattern.compile("started member \\d.*process (\\d+)");
 

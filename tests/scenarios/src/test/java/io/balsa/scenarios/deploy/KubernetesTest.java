@@ -105,9 +105,8 @@ class KubernetesTest {
         assertThat(mounted)
                 .containsExactly(SET.at("spec.volumeClaimTemplates.0.metadata.name").text());
         assertThat(Duration.ofSeconds(Long.parseLong(seconds)))
-                .isGreaterThan(
-                        Duration.ofNanos(member.raft().leadershipTransfer().patienceNanos()));
-        assertThat(member.raft().leadershipTransfer().handsOver()).isTrue();
+                .isGreaterThan(Duration.ofNanos(member.raft().leadershipTransfer().timeoutNanos()));
+        assertThat(member.raft().leadershipTransfer().enabled()).isTrue();
         assertThat(
                         YamlNode.documents("kubernetes/base/disruption.yaml")
                                 .getFirst()

@@ -44,8 +44,7 @@ class SystemdTest {
         var member = ConfigReader.read(null, Overrides.none()).config();
 
         assertThat(Duration.ofSeconds(Long.parseLong(value("TimeoutStopSec"))))
-                .isGreaterThan(
-                        Duration.ofNanos(member.raft().leadershipTransfer().patienceNanos()));
+                .isGreaterThan(Duration.ofNanos(member.raft().leadershipTransfer().timeoutNanos()));
         assertThat(value("KillSignal")).isEqualTo("SIGTERM");
     }
 

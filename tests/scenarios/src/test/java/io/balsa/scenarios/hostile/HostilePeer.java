@@ -1,7 +1,9 @@
-package io.balsa.scenarios;
+package io.balsa.scenarios.hostile;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.scenarios.MemberProcess;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -12,88 +14,69 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/// An attacker on the TCP port for members. It is written from docs/internals/peer-tcp.md alone and
-/// needs no class of Balsa, so `java HostilePeer.java` runs it.
-///
-///     heartbeat TERM FROM:TO:PORT...   tells members that FROM leads that term
-///     forge TEXT FROM:TO:PORT...       tells members that FROM is reached at TEXT
-///     hold PLACES PORT...              takes so many places at each port, again and again, until
-///                                      nobody can write to its input any more
+/// An attacker on the TCP peer port of one member. It follows docs/internals/peer-tcp.md, and
+/// shares no code with Balsa's transport.
 final class HostilePeer {
-    private static final byte[] OPENING = "BALSA/1\n".getBytes(US_ASCII);
+    private static final byte[] PREFACE = "BALSA/1\n".getBytes(US_ASCII);
     private static final Pattern CLUSTER = Pattern.compile("of cluster ([0-9a-f]{16})");
     private static final int PATIENCE_MILLIS = 60_000;
-    private static final long PAUSE_NANOS = 10_000_000;
 
     private static final int VARINT = 0;
     private static final int FIXED64 = 1;
     private static final int BYTES = 2;
     private static final int FIXED32 = 5;
 
-    private HostilePeer() {}
+    private final int port;
+    private final long target;
 
-    /// Prints the answer of each member on a line, and an empty line if the member accepts the
-    /// connection.
-    public static void main(String[] arguments) throws IOException {
-        var what = arguments[1];
-        var targets = List.of(arguments).subList(2, arguments.length);
-        if (arguments[0].equals("hold")) {
-            hold(Integer.parseInt(what), targets);
-            return;
-        }
-        for (var target : targets) {
-            var parts = target.split(":", 3);
-            var from = Long.parseLong(parts[0]);
-            var to = Long.parseLong(parts[1]);
-            var port = Integer.parseInt(parts[2]);
-            var cluster = clusterOf(port, from, to);
-            System.out.println(
-                    arguments[0].equals("forge")
-                            ? say(port, hello(cluster, from, to, what))
-                            : say(
-                                    port,
-                                    hello(cluster, from, to, ""),
-                                    heartbeat(Long.parseLong(what)),
-                                    ping()));
-        }
+    HostilePeer(MemberProcess member) {
+        port = member.peerPort();
+        target = member.id();
     }
 
-    /// Asks for the cluster's id, which a member includes when it refuses a connection.
-    private static long clusterOf(int port, long from, long to) throws IOException {
-        var told = CLUSTER.matcher(say(port, hello(0, from, to, "")));
+    /// Claims that `from` leads `term`. Returns why the member disconnected; empty if it did not.
+    String sendHeartbeat(long from, long term) throws IOException {
+        return send(hello(clusterId(from), from, target, ""), heartbeat(term), ping());
+    }
+
+    /// Claims that `from` is at `address`. Returns why the member disconnected.
+    String advertise(long from, String address) throws IOException {
+        return send(hello(clusterId(from), from, target, address));
+    }
+
+    /// Learns the cluster id from the message with which the member rejects a wrong one.
+    private long clusterId(long from) throws IOException {
+        var ids = CLUSTER.matcher(send(hello(0, from, target, "")));
         var cluster = 0L;
-        while (told.find()) {
-            cluster = Long.parseUnsignedLong(told.group(1), 16);
+        while (ids.find()) {
+            cluster = Long.parseUnsignedLong(ids.group(1), 16);
         }
         return cluster;
     }
 
-    private static String say(int port, byte[]... frames) throws IOException {
+    private String send(byte[]... frames) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(PATIENCE_MILLIS);
             var out = socket.getOutputStream();
-            out.write(OPENING);
+            out.write(PREFACE);
             for (var frame : frames) {
                 out.write(ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array());
                 out.write(frame);
             }
-            return farewell(new DataInputStream(socket.getInputStream()));
-        } catch (SocketException gone) {
-            return "" + gone.getMessage();
+            return readCloseReason(new DataInputStream(socket.getInputStream()));
+        } catch (SocketException reset) {
+            return "" + reset.getMessage();
         }
     }
 
-    /// The reason with which the member closes the connection; empty when it answers the ping after
-    /// everything else.
-    private static String farewell(DataInputStream in) throws IOException {
+    /// The reason with which the member closes the connection; empty if it responds to the final
+    /// ping.
+    private static String readCloseReason(DataInputStream in) throws IOException {
         try {
-            in.readNBytes(OPENING.length);
+            in.readNBytes(PREFACE.length);
             while (true) {
                 var head = in.readInt();
                 var record = in.readNBytes(head & Integer.MAX_VALUE);
@@ -106,32 +89,6 @@ final class HostilePeer {
             }
         } catch (EOFException _) {
             return "it closed the connection";
-        }
-    }
-
-    private static void hold(int places, List<String> ports) throws IOException {
-        for (var port : ports) {
-            Thread.ofPlatform().daemon().start(() -> hold(places, Integer.parseInt(port)));
-        }
-        System.out.println("holds");
-        while (System.in.read() >= 0) {
-            // The process that started this one still runs.
-        }
-    }
-
-    /// Opens one connection after the other, and closes the oldest.
-    private static void hold(int places, int port) {
-        var held = new ArrayDeque<Socket>();
-        while (true) {
-            try {
-                held.add(new Socket(InetAddress.getLoopbackAddress(), port));
-                if (held.size() > places) {
-                    held.remove().close();
-                }
-            } catch (IOException _) {
-                held.clear(); // The member is down.
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 

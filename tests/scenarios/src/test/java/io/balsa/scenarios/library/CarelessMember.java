@@ -1,4 +1,4 @@
-package io.balsa.scenarios;
+package io.balsa.scenarios.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
 
-/// A program with a member that does what programs should not do. Each line of its input is a
-/// command, and it prints the result. `careless-callers.sh` starts three of them.
+/// An application that misuses its embedded member. It reads one command per line, and prints the
+/// result. [CarelessApplicationTest] runs three of them.
 final class CarelessMember {
     private static final int COMMAND_BYTES = 8;
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -1,0 +1,119 @@
+package io.balsa.scenarios.disk;
+
+import io.balsa.scenarios.ShellCommand;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// An ext4 file system in a file, mounted as the data directory of a member.
+final class LoopDisk implements AutoCloseable {
+    private final Path image;
+    private final Path mountPoint;
+    private boolean isMounted;
+    private volatile boolean isFrozen;
+
+    LoopDisk(Path mountPoint) {
+        this.mountPoint = mountPoint;
+        this.image = mountPoint.resolveSibling("disk.img");
+    }
+
+    /// Why loop disks cannot be used on this machine; empty if they can.
+    static Optional<String> unavailableReason(Path scratch) {
+        try (var disk = new LoopDisk(scratch.resolve("probe"))) {
+            for (var tool : List.of("fsfreeze", "e2fsck", "fallocate", "findmnt")) {
+                ShellCommand.run(List.of("sh", "-c", "command -v " + tool));
+            }
+            disk.create(16);
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of("" + failure.getMessage());
+        }
+    }
+
+    void create(int mebibytes) throws IOException {
+        Files.createDirectories(mountPoint);
+        run("truncate -s %dM".formatted(mebibytes), image);
+        run("mkfs.ext4 -q -F -m 0 -e remount-ro", image);
+        mount();
+    }
+
+    /// Blocks all writes until [#thaw].
+    void freeze() throws IOException {
+        isFrozen = true;
+        run("fsfreeze --freeze", mountPoint);
+    }
+
+    void thaw() throws IOException {
+        if (isFrozen) {
+            isFrozen = false;
+            run("fsfreeze --unfreeze", mountPoint);
+        }
+    }
+
+    void fill() throws IOException {
+        var zeros = new byte[64 << 10];
+        try (var ballast = Files.newOutputStream(ballast())) {
+            while (true) {
+                ballast.write(zeros);
+            }
+        } catch (IOException full) {
+            if (Files.getFileStore(mountPoint).getUsableSpace() > 8 << 20) {
+                throw full;
+            }
+        }
+    }
+
+    void fillExcept(long freeBytes) throws IOException {
+        var usable = Files.getFileStore(mountPoint).getUsableSpace();
+        run("fallocate -l " + (usable - freeBytes), ballast());
+    }
+
+    void free() throws IOException {
+        Files.delete(ballast());
+    }
+
+    /// Injects a file system error, upon which Linux remounts it read-only.
+    void makeReadOnly() throws IOException {
+        var device = run("findmnt --noheadings --output SOURCE", mountPoint);
+        var name = device.substring(device.lastIndexOf('/') + 1);
+        Files.writeString(Path.of("/sys/fs/ext4", name, "trigger_fs_error"), "a test\n");
+    }
+
+    /// Unmounts, checks and mounts the file system.
+    void repair() throws IOException {
+        run("umount", mountPoint);
+        isMounted = false;
+        // Exit codes 1 and 2 mean that errors were corrected.
+        ShellCommand.run(List.of("sh", "-c", "e2fsck -f -y \"$0\" || [ $? -le 2 ]", "" + image));
+        mount();
+    }
+
+    private void mount() throws IOException {
+        ShellCommand.run(List.of("mount", "-o", "loop", "" + image, "" + mountPoint));
+        isMounted = true;
+        // A member starts only in an empty directory or its own.
+        Files.deleteIfExists(mountPoint.resolve("lost+found"));
+    }
+
+    private Path ballast() {
+        return mountPoint.resolve("ballast");
+    }
+
+    private static String run(String command, Path target) throws IOException {
+        var words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.add(target.toString());
+        return ShellCommand.run(words);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (isMounted) {
+            run("umount -l", mountPoint);
+        }
+        Files.deleteIfExists(image);
+    }
+}

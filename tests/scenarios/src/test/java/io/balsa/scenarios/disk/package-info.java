@@ -1,0 +1,6 @@
+/// Members on real file systems that hang, fill up or become read-only. These tests need root on
+/// Linux and loop devices. Start with [FaultyDiskTest].
+@NullMarked
+package io.balsa.scenarios.disk;
+
+import org.jspecify.annotations.NullMarked;

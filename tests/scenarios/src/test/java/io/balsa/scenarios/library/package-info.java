@@ -1,0 +1,5 @@
+/// Applications that embed the Raft library and misuse it. Start with [CarelessApplicationTest].
+@NullMarked
+package io.balsa.scenarios.library;
+
+import org.jspecify.annotations.NullMarked;
