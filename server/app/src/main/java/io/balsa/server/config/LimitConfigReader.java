@@ -68,12 +68,12 @@ final class LimitConfigReader {
                 defaults.grpcMessageBytesMax(),
                 Memory.ofHeap(
                         percent("request_heap_percent", Memory.REQUEST_HEAP_PERCENT),
-                        percent("response_heap_percent", Memory.ANSWER_HEAP_PERCENT)),
+                        percent("response_heap_percent", Memory.RESPONSE_HEAP_PERCENT)),
                 new Timeouts(
-                        millis("handshake_timeout_ms", timeouts.handshakeNanosMax()),
-                        millis("request_timeout_ms", timeouts.requestNanosMax()),
-                        millis("response_timeout_ms", timeouts.answerNanosMax()),
-                        timeouts.drainNanosMax()));
+                        millis("handshake_timeout_ms", timeouts.handshakeTimeoutNanos()),
+                        millis("request_timeout_ms", timeouts.requestTimeoutNanos()),
+                        millis("response_timeout_ms", timeouts.responseTimeoutNanos()),
+                        timeouts.drainTimeoutNanos()));
     }
 
     private WatchLimits watches(long responseBytesMax) {

@@ -27,18 +27,18 @@ record ConsoleFile(String contentType, String tag, ByteBuffer plain, ByteBuffer 
     }
 
     /// @param isImmutable whether the browser may cache it indefinitely instead of revalidating it
-    HttpResponse answer(HttpRequest request, boolean isForever) {
+    HttpResponse response(HttpRequest request, boolean isImmutable) {
         var takesCompressed = request.header("accept-encoding").orElse("").contains("gzip");
         var body = takesCompressed ? compressed : plain;
         // Each encoding needs its own entity tag.
         var ownTag = takesCompressed ? "\"%s-gzip\"".formatted(tag) : "\"%s\"".formatted(tag);
-        var caching = isForever ? "max-age=31536000, immutable" : "no-cache";
+        var caching = isImmutable ? "max-age=31536000, immutable" : "no-cache";
         var headers = Map.of("etag", ownTag, "cache-control", caching, "vary", "accept-encoding");
         if (request.header("if-none-match").orElse("").contains(ownTag)) {
             return new HttpResponse(304, headers, ByteBuffer.allocate(0));
         }
-        var answer = new HttpResponse(200, headers, body).with("content-type", contentType);
-        return takesCompressed ? answer.with("content-encoding", "gzip") : answer;
+        var response = new HttpResponse(200, headers, body).with("content-type", contentType);
+        return takesCompressed ? response.with("content-encoding", "gzip") : response;
     }
 
     static String tag(byte[] content) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /// cannot run, and it forbids framing.
 public final class ConsoleRoutes {
     /// Files are read and compressed on first request, off the event loop.
-    private static final Executor ELSEWHERE = Thread::startVirtualThread;
+    private static final Executor LOADER = Thread::startVirtualThread;
 
     private static final String INDEX = "index.html";
     private static final String SETTINGS = "settings.json";
@@ -144,15 +144,15 @@ public final class ConsoleRoutes {
 
     private CompletionStage<HttpResponse> file(HttpRequest request) {
         var path = request.variable("file");
-        var folder = path.substring(0, path.indexOf('/') + 1);
-        var name = path.equals(folder) ? INDEX : path.substring(folder.length());
+        var directory = path.substring(0, path.indexOf('/') + 1);
+        var name = path.equals(directory) ? INDEX : path.substring(directory.length());
         if (!OWN_FILES.contains(name) && !LIBRARIES.containsKey(name) && !name.equals(SETTINGS)) {
             return completedStage(HttpResponse.error(404, "the console has no file " + name));
         }
-        var isForever = folder.equals(version.get() + "/");
+        var isImmutable = directory.equals(version.get() + "/");
         return files.computeIfAbsent(
-                        name, _ -> CompletableFuture.supplyAsync(() -> load(name), ELSEWHERE))
-                .thenApply(file -> secured(file.answer(request, isForever)));
+                        name, _ -> CompletableFuture.supplyAsync(() -> load(name), LOADER))
+                .thenApply(file -> secured(file.response(request, isImmutable)));
     }
 
     private ConsoleFile load(String name) {
@@ -195,7 +195,7 @@ public final class ConsoleRoutes {
         }
     }
 
-    private HttpResponse secured(HttpResponse answer) {
+    private HttpResponse secured(HttpResponse response) {
         // A content security policy cannot express IPv6 addresses.
         var sites =
                 members.get().stream().filter(site -> !site.contains("[")).collect(joining(" "));
@@ -205,7 +205,7 @@ public final class ConsoleRoutes {
                 connect-src 'self' %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\
                 """
                         .formatted(sites);
-        return answer.with("content-security-policy", policy)
+        return response.with("content-security-policy", policy)
                 .with("x-content-type-options", "nosniff")
                 .with("x-frame-options", "DENY")
                 .with("referrer-policy", "no-referrer")

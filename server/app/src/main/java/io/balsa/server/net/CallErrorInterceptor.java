@@ -42,7 +42,7 @@ public final class CallErrorInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new Answering<>(call, next.startCall(call, headers));
+        return new Guarding<>(call, next.startCall(call, headers));
     }
 
     private Status status(String method, RuntimeException failure) {
@@ -70,38 +70,38 @@ public final class CallErrorInterceptor implements ServerInterceptor {
                 : "malformed request for %s: %s".formatted(method, reason);
     }
 
-    private final class Answering<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class Guarding<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
-        private boolean isOver;
+        private boolean isClosed;
 
-        Answering(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
+        Guarding(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
             super(listener);
             this.call = call;
         }
 
         @Override
         public void onMessage(Q message) {
-            answer(() -> super.onMessage(message));
+            guard(() -> super.onMessage(message));
         }
 
         @Override
         public void onHalfClose() {
-            answer(super::onHalfClose);
+            guard(super::onHalfClose);
         }
 
         @Override
         public void onReady() {
-            answer(super::onReady);
+            guard(super::onReady);
         }
 
-        private void answer(Runnable event) {
-            if (isOver) {
+        private void guard(Runnable event) {
+            if (isClosed) {
                 return;
             }
             try {
                 event.run();
             } catch (RuntimeException failure) {
-                isOver = true;
+                isClosed = true;
                 var method = call.getMethodDescriptor().getFullMethodName();
                 call.close(status(method, failure), new Metadata());
             }

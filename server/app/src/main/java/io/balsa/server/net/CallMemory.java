@@ -51,8 +51,8 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private final boolean isEtcd;
 
     // Has no capacity until the call begins and its owner is known.
-    private Reservation answer = new FixedBudget(0).reservation();
-    private Reservation request = answer;
+    private Reservation response = new FixedBudget(0).reservation();
+    private Reservation request = response;
 
     /// Replaces `request` for a long-lived call; `request` then covers only incoming messages.
     private @Nullable Reservation open;
@@ -62,17 +62,17 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private boolean isAdmitted;
 
     /// Replaces `response` when slow readers have exhausted the shared response budget.
-    private @Nullable Reservation ownAnswer;
+    private @Nullable Reservation fallbackResponse;
 
     private Consumer<Status> end = _ -> {};
     private long sentBytes;
-    private long unpackedBytes;
+    private long uncompressedBytes;
     private long requestBytes;
 
     /// The values of the two counters when the last message began.
     private long sentBeforeBytes;
 
-    private long unpackedBeforeBytes;
+    private long uncompressedBeforeBytes;
 
     /// A stream may stay open forever, but each of its messages must arrive in time.
     private boolean isStream;
@@ -82,12 +82,12 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     /// True from the complete request until the response. The service holds the request even if the
     /// client has disconnected.
-    private boolean isAnswering;
+    private boolean isInService;
 
-    private boolean hasLeft;
+    private boolean isStreamClosed;
 
     /// Nothing is reserved any more.
-    private boolean isOver;
+    private boolean isReleased;
 
     private CallMemory(PortMemory memory, int messageBytesMax, String method) {
         this.memory = memory;
@@ -128,7 +128,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         this.connection = connection;
         this.owner = owner;
         request = connection.requests(owner).reservation();
-        answer = responses().reservation();
+        response = responses().reservation();
         expectMore(!isStream);
         isAdmitted = isStream ? stayOpen(0) : reserve(CALL_BYTES);
         if (!isAdmitted) {
@@ -147,15 +147,15 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         if (!request.add(bytes)) {
             return false;
         }
-        if (connection != null && request.mustArriveAtOnce()) {
-            connection.expectAtOnce(this);
+        if (connection != null && request.mustArriveInOneRead()) {
+            connection.expectInOneRead(this);
         }
         return true;
     }
 
     @Override
     public synchronized boolean stayOpen(long bytes) {
-        if (isOver || connection == null || owner == null) {
+        if (isReleased || connection == null || owner == null) {
             return true;
         }
         open = open == null ? connection.openCalls(owner).reservation() : open;
@@ -185,18 +185,18 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     /// Whether memory is so low that the request must arrive within the current read.
     boolean mayNotWait() {
-        return isArriving && request.mustArriveAtOnce();
+        return isArriving && request.mustArriveInOneRead();
     }
 
     /// Fails the call before its request is complete.
-    void refuse(Status why) {
+    void reject(Status why) {
         end.accept(why);
     }
 
     @Override
     public void inboundMessage(int number) {
         sentBeforeBytes = sentBytes;
-        unpackedBeforeBytes = unpackedBytes;
+        uncompressedBeforeBytes = uncompressedBytes;
         if (isStream) {
             expectMore(true);
         }
@@ -212,30 +212,30 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     @Override
     public void inboundWireSize(long bytes) {
         sentBytes += bytes;
-        makeRoom();
+        reserveReceived();
     }
 
     /// A compressed message can expand a thousandfold.
     @Override
     public void inboundUncompressedSize(long bytes) {
         var before = inflationPenalties();
-        unpackedBytes += bytes;
+        uncompressedBytes += bytes;
         if (connection != null) {
             connection.client().throttle().penalize(inflationPenalties() - before);
         }
-        makeRoom();
+        reserveReceived();
     }
 
     private long inflationPenalties() {
-        return Math.max(0, unpackedBytes - sentBytes) / INFLATED_BYTES_PER_PENALTY;
+        return Math.max(0, uncompressedBytes - sentBytes) / INFLATED_BYTES_PER_PENALTY;
     }
 
-    private void makeRoom() {
-        if (Math.max(sentBytes - sentBeforeBytes, unpackedBytes - unpackedBeforeBytes)
+    private void reserveReceived() {
+        if (Math.max(sentBytes - sentBeforeBytes, uncompressedBytes - uncompressedBeforeBytes)
                 > messageBytesMax) {
             throw tooLarge().asRuntimeException();
         }
-        var more = Math.max(sentBytes, unpackedBytes) - requestBytes;
+        var more = Math.max(sentBytes, uncompressedBytes) - requestBytes;
         if (more > 0 && !reserve(more)) {
             throw requestsFull().asRuntimeException();
         }
@@ -244,17 +244,17 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     /// Called when the service has received a message. A stream's message is released now, and the
     /// next may follow. Other requests stay reserved until the response.
-    void handedOver() {
+    void onDelivered() {
         if (isStream) {
             if (connection != null && owner != null && !owner.isTrusted()) {
                 connection.client().throttle().penalize(1);
             }
             request.release();
             sentBytes = 0;
-            unpackedBytes = 0;
+            uncompressedBytes = 0;
             requestBytes = 0;
             sentBeforeBytes = 0;
-            unpackedBeforeBytes = 0;
+            uncompressedBeforeBytes = 0;
         }
     }
 
@@ -275,47 +275,50 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return Status.RESOURCE_EXHAUSTED.withDescription(memory.requestsFull());
     }
 
-    Status answersFull(long bytes) {
-        return Status.RESOURCE_EXHAUSTED.withDescription(memory.answersFull(bytes));
+    Status responsesFull(long bytes) {
+        return Status.RESOURCE_EXHAUSTED.withDescription(memory.responsesFull(bytes));
     }
 
     /// Reserves memory for another response message, and returns whether that succeeded.
     ///
     /// @param areSent whether all earlier messages have been sent
-    boolean answer(long bytes, boolean areSent) {
+    boolean response(long bytes, boolean areSent) {
         if (areSent) {
-            answer.release();
+            response.release();
         }
         // A call stays in memory until its client has read the response.
         var more = open == null ? CALL_BYTES : MESSAGE_BYTES;
-        return answer.add(more + bytes) || answerFromOwn(bytes, areSent);
+        return response.add(more + bytes) || reserveFallback(bytes, areSent);
     }
 
-    private synchronized boolean answerFromOwn(long bytes, boolean areSent) {
-        if (hasLeft || connection == null) {
-            return hasLeft;
+    private synchronized boolean reserveFallback(long bytes, boolean areSent) {
+        if (isStreamClosed || connection == null) {
+            return isStreamClosed;
         }
-        ownAnswer = ownAnswer == null ? connection.ownAnswers().reservation() : ownAnswer;
+        fallbackResponse =
+                fallbackResponse == null
+                        ? connection.fallbackResponses().reservation()
+                        : fallbackResponse;
         if (areSent) {
-            ownAnswer.release();
+            fallbackResponse.release();
         }
-        return ownAnswer.add(MESSAGE_BYTES + bytes);
+        return fallbackResponse.add(MESSAGE_BYTES + bytes);
     }
 
     /// Whether the service may produce another message before the earlier ones are sent.
-    boolean mayAnswerAhead() {
-        return answer.bytes() < AHEAD_BYTES_MAX;
+    boolean maySendAhead() {
+        return response.bytes() < AHEAD_BYTES_MAX;
     }
 
     /// The service has the complete request.
-    synchronized void asked() {
-        isAnswering = true;
+    synchronized void onRequestComplete() {
+        isInService = true;
     }
 
     /// The service has responded.
-    synchronized void answered() {
-        isAnswering = false;
-        if (hasLeft) {
+    synchronized void onResponded() {
+        isInService = false;
+        if (isStreamClosed) {
             endRequest();
         } else {
             request.release();
@@ -327,21 +330,21 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// the heap by cancelling one write after another.
     @Override
     public synchronized void streamClosed(Status status) {
-        hasLeft = true;
+        isStreamClosed = true;
         if (isAdmitted) {
             requireNonNull(connection).onClosed(requireNonNull(owner), status);
         }
-        if (!isAnswering) {
+        if (!isInService) {
             endRequest();
         }
-        answer.end();
-        if (ownAnswer != null) {
-            ownAnswer.end();
+        response.end();
+        if (fallbackResponse != null) {
+            fallbackResponse.end();
         }
     }
 
     private void endRequest() {
-        isOver = true;
+        isReleased = true;
         request.end();
         releaseOpen();
     }

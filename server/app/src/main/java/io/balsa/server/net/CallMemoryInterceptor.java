@@ -57,23 +57,23 @@ final class CallMemoryInterceptor implements ServerInterceptor {
         /// Returns whether the complete request may go to the service, which it may unless the call
         /// has ended. A service finishes a unary call even if the client disconnects, but not a
         /// stream.
-        synchronized boolean ask() {
+        synchronized boolean dispatch() {
             var type = getMethodDescriptor().getType();
             if (!isClosed && type == MethodType.UNARY) {
-                memory.asked();
+                memory.onRequestComplete();
             } else if (!isClosed && type == MethodType.SERVER_STREAMING && !memory.stayOpen()) {
                 close(memory.openCallsFull(), new Metadata());
             }
             return !isClosed;
         }
 
-        synchronized boolean isOver() {
+        synchronized boolean isClosed() {
             return isClosed;
         }
 
         @Override
         public synchronized boolean isReady() {
-            return super.isReady() || memory.mayAnswerAhead();
+            return super.isReady() || memory.maySendAhead();
         }
 
         @Override
@@ -89,7 +89,7 @@ final class CallMemoryInterceptor implements ServerInterceptor {
                 return;
             }
             var bytes = size(message);
-            if (memory.answer(bytes, super.isReady())) {
+            if (memory.reserveResponse(bytes, super.isReady())) {
                 super.sendMessage(message);
             } else {
                 close(full(bytes), new Metadata());
@@ -98,7 +98,7 @@ final class CallMemoryInterceptor implements ServerInterceptor {
 
         /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
         private Status full(long bytes) {
-            var full = memory.answersFull(bytes);
+            var full = memory.responsesFull(bytes);
             return getMethodDescriptor().getType().serverSendsOneMessage()
                     ? full
                     : Status.UNAVAILABLE.withDescription(full.getDescription());
@@ -117,7 +117,7 @@ final class CallMemoryInterceptor implements ServerInterceptor {
         public synchronized void close(Status status, Metadata trailers) {
             if (!isClosed) {
                 isClosed = true;
-                memory.answered();
+                memory.onResponded();
                 super.close(status, trailers);
             }
         }
@@ -136,16 +136,16 @@ final class CallMemoryInterceptor implements ServerInterceptor {
 
         @Override
         public void onMessage(Q message) {
-            if (!call.isOver()) {
+            if (!call.isClosed()) {
                 super.onMessage(message);
             }
-            call.memory.handedOver();
+            call.memory.onDelivered();
         }
 
         @Override
         public void onHalfClose() {
             connection.ended(call.memory);
-            if (call.ask()) {
+            if (call.dispatch()) {
                 super.onHalfClose();
             }
         }

@@ -18,11 +18,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ChunkedResponse implements StreamedBody.Output {
     private final ChannelHandlerContext context;
     private final StreamedBody body;
-    private final MemoryBudget answers;
+    private final MemoryBudget responses;
     private final Runnable onEnd;
     private final Future<?> timer;
     private final AtomicInteger unsentParts = new AtomicInteger();
-    private volatile boolean isOver;
+    private volatile boolean isDone;
 
     // Used by the event loop only.
     private long sentParts;
@@ -35,17 +35,20 @@ final class ChunkedResponse implements StreamedBody.Output {
     ChunkedResponse(
             ChannelHandlerContext context,
             StreamedBody body,
-            MemoryBudget answers,
-            long answerNanosMax,
+            MemoryBudget responses,
+            long responseTimeoutNanos,
             Runnable onEnd) {
         this.context = context;
         this.body = body;
-        this.answers = answers;
+        this.responses = responses;
         this.onEnd = onEnd;
         this.timer =
                 context.executor()
                         .scheduleWithFixedDelay(
-                                this::look, answerNanosMax, answerNanosMax, NANOSECONDS);
+                                this::checkProgress,
+                                responseTimeoutNanos,
+                                responseTimeoutNanos,
+                                NANOSECONDS);
     }
 
     void begin() {
@@ -60,7 +63,7 @@ final class ChunkedResponse implements StreamedBody.Output {
 
     /// Called when the connection has closed or the body has ended.
     void stop() {
-        isOver = true;
+        isDone = true;
         timer.cancel(false);
     }
 
@@ -71,17 +74,17 @@ final class ChunkedResponse implements StreamedBody.Output {
 
     @Override
     public boolean write(ByteBuffer part) {
-        if (isOver) {
+        if (isDone) {
             return true;
         }
-        var room = answers.reservation();
-        if (!room.add(part.remaining())) {
+        var reservation = responses.reservation();
+        if (!reservation.add(part.remaining())) {
             return false;
         }
         unsentParts.incrementAndGet();
         context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part)))
                 .addListener(_ -> {
-                    room.release();
+                    reservation.release();
                     unsentParts.decrementAndGet();
                     sentParts++;
                 });
@@ -90,16 +93,16 @@ final class ChunkedResponse implements StreamedBody.Output {
 
     @Override
     public void end() {
-        if (!isOver) {
+        if (!isDone) {
             stop();
             context.executor().execute(onEnd);
         }
     }
 
-    private void look() {
+    private void checkProgress() {
         var waits = unsentParts.get() > 0;
         if (waits && waitedBefore && sentParts == sentBefore) {
-            HttpResponses.cutOff(context);
+            HttpResponses.disconnectSlowReader(context);
         }
         waitedBefore = waits;
         sentBefore = sentParts;

@@ -48,7 +48,7 @@ public final class ClientPort implements AutoCloseable {
     private static final int RESETS_WINDOW_SECONDS = 10;
 
     /// How long to wait for connections to close after a forced shutdown.
-    private static final long CUT_OFF_NANOS = SECONDS.toNanos(1);
+    private static final long FORCED_CLOSE_NANOS = SECONDS.toNanos(1);
 
     private final Server server;
     private final InetSocketAddress address;
@@ -73,10 +73,10 @@ public final class ClientPort implements AutoCloseable {
         this.limits = limits;
         this.failure = memory.exhaustion();
         this.calls = calls;
-        var _ = loops.end().thenAccept(_ -> onEndOfThread());
+        var _ = loops.end().thenAccept(_ -> onEventLoopTerminated());
     }
 
-    private void onEndOfThread() {
+    private void onEventLoopTerminated() {
         if (!isClosing.get()) {
             failure.complete(
                     new IllegalStateException("an event loop of the client port has terminated"));
@@ -179,9 +179,9 @@ public final class ClientPort implements AutoCloseable {
         isClosing.set(true);
         server.shutdown();
         try {
-            if (!server.awaitTermination(limits.patience().drainNanosMax(), NANOSECONDS)) {
+            if (!server.awaitTermination(limits.timeouts().drainTimeoutNanos(), NANOSECONDS)) {
                 server.shutdownNow();
-                server.awaitTermination(CUT_OFF_NANOS, NANOSECONDS);
+                server.awaitTermination(FORCED_CLOSE_NANOS, NANOSECONDS);
             }
         } catch (InterruptedException _) {
             server.shutdownNow();
@@ -195,11 +195,11 @@ public final class ClientPort implements AutoCloseable {
         // CallMemory rejects oversized messages, with a more helpful error.
         builder.maxInboundMessageSize(Integer.MAX_VALUE)
                 .flowControlWindow(WINDOW_BYTES)
-                .handshakeTimeout(limits.patience().handshakeNanosMax(), NANOSECONDS)
+                .handshakeTimeout(limits.timeouts().handshakeTimeoutNanos(), NANOSECONDS)
                 .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
                 .maxRstFramesPerWindow(2 * limits.callsPerConnectionMax(), RESETS_WINDOW_SECONDS)
-                .keepAliveTime(limits.patience().answerNanosMax(), NANOSECONDS)
-                .keepAliveTimeout(limits.patience().answerNanosMax(), NANOSECONDS)
+                .keepAliveTime(limits.timeouts().responseTimeoutNanos(), NANOSECONDS)
+                .keepAliveTimeout(limits.timeouts().responseTimeoutNanos(), NANOSECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_NANOS_MIN, NANOSECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }

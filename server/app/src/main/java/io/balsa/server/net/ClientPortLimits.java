@@ -21,11 +21,11 @@ public record ClientPortLimits(
         int httpBodyBytesMax,
         int grpcMessageBytesMax,
         Memory memory,
-        Timeouts patience) {
+        Timeouts timeouts) {
 
     /// The response memory that each connection may use even if the shared budget is exhausted.
     /// Across all connections, this adds up to a quarter of that budget.
-    long ownAnswerBytes() {
+    long fallbackResponseBytes() {
         return memory.responseBytesMax() / 4 / connectionsMax;
     }
 
@@ -39,12 +39,12 @@ public record ClientPortLimits(
     ///   errors
     public record Memory(long requestBytesMax, long responseBytesMax) {
         public static final int REQUEST_HEAP_PERCENT = 15;
-        public static final int ANSWER_HEAP_PERCENT = 25;
+        public static final int RESPONSE_HEAP_PERCENT = 25;
 
         /// Sizes the limits as percentages of the maximum heap.
-        public static Memory ofHeap(int requestPercent, int answerPercent) {
+        public static Memory ofHeap(int requestPercent, int responsePercent) {
             var percent = Runtime.getRuntime().maxMemory() / 100;
-            return new Memory(requestPercent * percent, answerPercent * percent);
+            return new Memory(requestPercent * percent, responsePercent * percent);
         }
     }
 
@@ -59,10 +59,10 @@ public record ClientPortLimits(
     /// @param drainTimeoutNanos for requests in progress to finish when the port closes; then they
     ///   are cancelled
     public record Timeouts(
-            long handshakeNanosMax,
-            long requestNanosMax,
-            long answerNanosMax,
-            long drainNanosMax) {}
+            long handshakeTimeoutNanos,
+            long requestTimeoutNanos,
+            long responseTimeoutNanos,
+            long drainTimeoutNanos) {}
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
     /// accepts is accepted.
@@ -73,7 +73,7 @@ public record ClientPortLimits(
                 16 << 10,
                 2 << 20,
                 2 << 20,
-                Memory.ofHeap(Memory.REQUEST_HEAP_PERCENT, Memory.ANSWER_HEAP_PERCENT),
+                Memory.ofHeap(Memory.REQUEST_HEAP_PERCENT, Memory.RESPONSE_HEAP_PERCENT),
                 new Timeouts(
                         TimeUnit.SECONDS.toNanos(10),
                         TimeUnit.SECONDS.toNanos(60),
@@ -82,28 +82,34 @@ public record ClientPortLimits(
     }
 
     public ClientPortLimits withConnectionsMax(int connections) {
-        return with(connections, httpBodyBytesMax, grpcMessageBytesMax, memory, patience);
+        return with(connections, httpBodyBytesMax, grpcMessageBytesMax, memory, timeouts);
     }
 
     public ClientPortLimits withHttpBodyBytesMax(int bytes) {
-        return with(connectionsMax, bytes, grpcMessageBytesMax, memory, patience);
+        return with(connectionsMax, bytes, grpcMessageBytesMax, memory, timeouts);
     }
 
     public ClientPortLimits withGrpcMessageBytesMax(int bytes) {
-        return with(connectionsMax, httpBodyBytesMax, bytes, memory, patience);
+        return with(connectionsMax, httpBodyBytesMax, bytes, memory, timeouts);
     }
 
     public ClientPortLimits withMemory(Memory other) {
-        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, other, patience);
+        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, other, timeouts);
     }
 
-    public ClientPortLimits withPatience(Timeouts longer) {
-        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, memory, longer);
+    public ClientPortLimits withTimeouts(Timeouts other) {
+        return with(connectionsMax, httpBodyBytesMax, grpcMessageBytesMax, memory, other);
     }
 
     private ClientPortLimits with(
-            int connections, int body, int message, Memory shared, Timeouts waits) {
+            int connections, int body, int message, Memory shared, Timeouts timeouts) {
         return new ClientPortLimits(
-                connections, callsPerConnectionMax, httpHeadBytesMax, body, message, shared, waits);
+                connections,
+                callsPerConnectionMax,
+                httpHeadBytesMax,
+                body,
+                message,
+                shared,
+                timeouts);
     }
 }

@@ -36,10 +36,10 @@ final class GrpcConnection {
     private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
 
     /// Checks per request timeout, which bounds how late an expired call is failed.
-    private static final int LOOKS_PER_TIMEOUT = 8;
+    private static final int CHECKS_PER_TIMEOUT = 8;
 
     /// Rejections that a client can provoke indefinitely.
-    private static final Set<Status.Code> REFUSALS =
+    private static final Set<Status.Code> REJECTIONS =
             Set.of(
                     Status.Code.RESOURCE_EXHAUSTED,
                     Status.Code.INVALID_ARGUMENT,
@@ -48,11 +48,11 @@ final class GrpcConnection {
                     Status.Code.UNIMPLEMENTED);
 
     private final EventExecutor loop;
-    private final long requestNanosMax;
+    private final long requestTimeoutNanos;
     private final MemoryBudget requests;
     private final MemoryBudget openCalls;
     private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
-    private final FixedBudget ownAnswers;
+    private final FixedBudget fallbackResponses;
     private final ClientConnection client;
     private final Set<CallMemory> arriving = new LinkedHashSet<>();
 
@@ -69,13 +69,13 @@ final class GrpcConnection {
     GrpcConnection(EventExecutor loop, ClientPortLimits limits, ClientConnection client) {
         this.loop = loop;
         this.client = client;
-        this.requestNanosMax = limits.patience().requestNanosMax();
+        this.requestTimeoutNanos = limits.timeouts().requestTimeoutNanos();
         var budgets = client.memory().ordinary();
         // Even a small heap must fit two messages of the maximum size.
         var share = budgets.requests().bytesMax() / SHARE;
         this.requests = new FixedBudget(Math.max(share, 2L * limits.grpcMessageBytesMax()));
         this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
-        this.ownAnswers = new FixedBudget(limits.ownAnswerBytes());
+        this.fallbackResponses = new FixedBudget(limits.fallbackResponseBytes());
     }
 
     ClientConnection client() {
@@ -113,7 +113,7 @@ final class GrpcConnection {
     /// An admitted call has ended.
     void onClosed(Classification call, Status status) {
         admittedCalls--;
-        if (call.isTrusted() && REFUSALS.contains(status.getCode())) {
+        if (call.isTrusted() && REJECTIONS.contains(status.getCode())) {
             client.throttle().penalize(1);
         }
     }
@@ -124,15 +124,15 @@ final class GrpcConnection {
     }
 
     /// Rejects the call unless its message is complete at the end of the current read.
-    void expectAtOnce(CallMemory call) {
+    void expectInOneRead(CallMemory call) {
         if (urgent.isEmpty() || urgent.getLast() != call) {
             urgent.add(call);
         }
     }
 
     /// The fallback budget for responses when the shared one is exhausted.
-    FixedBudget ownAnswers() {
-        return ownAnswers;
+    FixedBudget fallbackResponses() {
+        return fallbackResponses;
     }
 
     /// The request of a call begins to arrive.
@@ -140,7 +140,7 @@ final class GrpcConnection {
         arriving.add(call);
         if (!isWatching) {
             isWatching = true;
-            lookLater();
+            scheduleCheck();
         }
     }
 
@@ -156,21 +156,23 @@ final class GrpcConnection {
         while (!urgent.isEmpty()) {
             var call = urgent.removeLast();
             if (call.mayNotWait() && arriving.remove(call)) {
-                call.refuse(call.requestsFull());
+                call.reject(call.requestsFull());
             }
         }
     }
 
-    private void lookLater() {
-        var _ = loop.schedule(this::look, requestNanosMax / LOOKS_PER_TIMEOUT, NANOSECONDS);
+    private void scheduleCheck() {
+        var _ =
+                loop.schedule(
+                        this::checkTimeouts, requestTimeoutNanos / CHECKS_PER_TIMEOUT, NANOSECONDS);
     }
 
-    private void look() {
+    private void checkTimeouts() {
         var now = System.nanoTime();
         for (var call : List.copyOf(arriving)) {
-            if (call.arrivingNanos(now) >= requestNanosMax) {
+            if (call.arrivingNanos(now) >= requestTimeoutNanos) {
                 arriving.remove(call);
-                call.refuse(
+                call.reject(
                         Status.DEADLINE_EXCEEDED.withDescription(
                                 "the request did not arrive completely within"
                                         + " limits.request_timeout_ms"));
@@ -178,7 +180,7 @@ final class GrpcConnection {
         }
         isWatching = !arriving.isEmpty();
         if (isWatching) {
-            lookLater();
+            scheduleCheck();
         }
     }
 }

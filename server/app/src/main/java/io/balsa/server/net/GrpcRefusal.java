@@ -20,20 +20,20 @@ final class GrpcRefusal {
     private GrpcRefusal() {}
 
     static void send(ChannelHandlerContext context, String why) {
-        var words = why.getBytes(UTF_8);
+        var reason = why.getBytes(UTF_8);
         var out = context.alloc().buffer();
         // A server begins with its settings, which may be empty (RFC 9113 §3.4).
         Http2CodecUtil.writeFrameHeader(out, 0, Http2FrameTypes.SETTINGS, new Http2Flags(), 0);
         Http2CodecUtil.writeFrameHeader(
                 out,
-                2 * Integer.BYTES + words.length,
+                2 * Integer.BYTES + reason.length,
                 Http2FrameTypes.GO_AWAY,
                 new Http2Flags(),
                 0);
         out.writeInt(Integer.MAX_VALUE)
                 .writeInt((int) Http2Error.ENHANCE_YOUR_CALM.code())
-                .writeBytes(words);
-        var _ = context.writeAndFlush(out).addListener(_ -> hangUp(context));
+                .writeBytes(reason);
+        var _ = context.writeAndFlush(out).addListener(_ -> shutDownOutput(context));
         Runnable close =
                 () -> {
                     var _ = context.close();
@@ -41,8 +41,8 @@ final class GrpcRefusal {
         var _ = context.executor().schedule(close, LINGER_SECONDS, SECONDS);
     }
 
-    private static void hangUp(ChannelHandlerContext context) {
-        TlsPipeline.sayGoodbye(context.pipeline());
+    private static void shutDownOutput(ChannelHandlerContext context) {
+        TlsPipeline.sendCloseNotify(context.pipeline());
         if (context.channel() instanceof DuplexChannel channel && channel.isActive()) {
             var _ = channel.shutdownOutput();
         }

@@ -51,7 +51,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
 
     /// The statuses that count as a penalty for the connection's throttle.
-    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 429, 503);
+    private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
 
     /// Each response needs a system call, so a request costs more than a gRPC call.
     private static final int PENALTIES_PER_REQUEST = 4;
@@ -61,7 +61,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private enum State {
         READING,
-        ANSWERING,
+        RESPONDING,
         ENDED
     }
 
@@ -70,11 +70,11 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private final ClientConnection client;
     private final PortMemory memory;
     private final RequestDecoder decoder;
-    private final @Nullable HttpResponse refusal;
-    private final Queue<Object> sentAhead = new ArrayDeque<>();
-    private Reservation roomAhead;
-    private Reservation partialHeadRoom;
-    private boolean sentTooMuchAhead;
+    private final @Nullable HttpResponse rejection;
+    private final Queue<Object> pipelined = new ArrayDeque<>();
+    private Reservation pipelinedMemory;
+    private Reservation partialHeadMemory;
+    private boolean isPipelineOverflowed;
     private State state = State.READING;
     private @Nullable PartialHttpRequest request;
     private @Nullable Future<?> timer;
@@ -92,23 +92,23 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             ClientPortLimits limits,
             ClientConnection client,
             RequestDecoder decoder,
-            @Nullable HttpResponse refusal) {
+            @Nullable HttpResponse rejection) {
         this.handler = handler;
         this.limits = limits;
         this.client = client;
         this.memory = client.memory();
-        this.roomAhead = client.unclassifiedRequests().reservation();
-        this.partialHeadRoom = client.unclassifiedRequests().reservation();
+        this.pipelinedMemory = client.unclassifiedRequests().reservation();
+        this.partialHeadMemory = client.unclassifiedRequests().reservation();
         this.decoder = decoder;
-        this.refusal = refusal;
+        this.rejection = rejection;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        if (refusal == null) {
+        if (rejection == null) {
             awaitRequest(context);
         } else {
-            refuse(context, refusal);
+            reject(context, rejection);
         }
     }
 
@@ -128,7 +128,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         switch (state) {
             case READING -> take(context, message);
-            case ANSWERING -> {
+            case RESPONDING -> {
                 keep(message);
                 client.throttle().setReading(false);
                 limitWait(context);
@@ -139,17 +139,17 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        refuseToWait(context);
+        rejectIfMayNotWait(context);
         context.fireChannelReadComplete();
     }
 
     /// What is incomplete now may never arrive.
-    private void refuseToWait(ChannelHandlerContext context) {
+    private void rejectIfMayNotWait(ChannelHandlerContext context) {
         if (state != State.READING) {
             return;
         }
         if (request == null ? partialHeadMayNotWait() : request.mayNotWait()) {
-            refuse(context, HttpResponse.error(503, memory.requestsFull()));
+            reject(context, HttpResponse.error(503, memory.requestsFull()));
         }
     }
 
@@ -158,9 +158,9 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!decoder.isWithinRequest()) {
             return false;
         }
-        partialHeadRoom.release();
-        partialHeadRoom = client.unclassifiedRequests().reservation();
-        return !partialHeadRoom.addWaiting(PartialHttpRequest.bytes(decoder.partialHead()));
+        partialHeadMemory.release();
+        partialHeadMemory = client.unclassifiedRequests().reservation();
+        return !partialHeadMemory.addWaiting(PartialHttpRequest.bytes(decoder.partialHead()));
     }
 
     @Override
@@ -183,7 +183,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        memory.look(failure);
+        memory.checkOutOfMemory(failure);
         if (failure instanceof IOException) {
             LOG.debug("lost the connection to {}", context.channel().remoteAddress(), failure);
         } else {
@@ -195,22 +195,22 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     /// One read may contain thousands of requests. Those that exceed the budget are rejected when
     /// their turn comes.
     private void keep(Object message) {
-        if (roomAhead.bytes() == 0) {
-            roomAhead = client.unclassifiedRequests().reservation();
+        if (pipelinedMemory.bytes() == 0) {
+            pipelinedMemory = client.unclassifiedRequests().reservation();
         }
         var bytes = PartialHttpRequest.bytesOfPart(message);
-        sentTooMuchAhead = sentTooMuchAhead || !roomAhead.addWaiting(bytes);
-        if (sentTooMuchAhead) {
+        isPipelineOverflowed = isPipelineOverflowed || !pipelinedMemory.addWaiting(bytes);
+        if (isPipelineOverflowed) {
             ReferenceCountUtil.release(message);
         } else {
-            sentAhead.add(message);
+            pipelined.add(message);
         }
     }
 
     private void take(ChannelHandlerContext context, Object message) {
         try {
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
-                partialHeadRoom.release();
+                partialHeadMemory.release();
                 request = new PartialHttpRequest(head, limits, client, context);
                 if (client.throttle().countRequest() || !request.isTrusted()) {
                     client.throttle().penalize(PENALTIES_PER_REQUEST);
@@ -222,28 +222,28 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             if (message instanceof HttpContent part && request != null) {
                 request.add(part);
                 if (part instanceof LastHttpContent) {
-                    answer(context, request);
+                    respond(context, request);
                 }
             }
         } catch (HttpRefusal wrong) {
-            refuse(context, wrong.response());
+            reject(context, wrong.response());
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void answer(ChannelHandlerContext context, PartialHttpRequest arrived) {
-        state = State.ANSWERING;
+    private void respond(ChannelHandlerContext context, PartialHttpRequest arrived) {
+        state = State.RESPONDING;
         stopTimer();
-        if (!sentAhead.isEmpty()) {
+        if (!pipelined.isEmpty()) {
             limitWait(context);
         }
-        var room = arrived.responses().reservation();
-        ask(context, arrived)
-                .thenApply(response -> sending(context, arrived, response, room))
+        var reservation = arrived.responses().reservation();
+        callHandler(context, arrived)
+                .thenApply(response -> sending(context, arrived, response, reservation))
                 .exceptionally(failure -> {
-                    var response = broken(arrived, failure);
-                    return () -> send(context, arrived, response, room);
+                    var response = internalError(arrived, failure);
+                    return () -> send(context, arrived, response, reservation);
                 })
                 .thenAccept(sending -> {
                     if (context.executor().inEventLoop()) {
@@ -254,7 +254,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    private CompletionStage<HttpResponse> ask(
+    private CompletionStage<HttpResponse> callHandler(
             ChannelHandlerContext context, PartialHttpRequest arrived) {
         try {
             lost = new CompletableFuture<>();
@@ -269,26 +269,26 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
             HttpResponse response,
-            Reservation room) {
+            Reservation reservation) {
         var rest = response.rest();
         if (rest != null) {
             var head = HttpResponses.head(response);
             return () -> stream(context, arrived, head, rest);
         }
-        var encoded = encoded(fitting(response, room), arrived.isHead());
-        return () -> send(context, arrived, encoded, room);
+        var encoded = encoded(withinBudget(response, reservation), arrived.isHead());
+        return () -> send(context, arrived, encoded, reservation);
     }
 
     /// The response, or a 503 if it exceeds the memory budget.
-    private HttpResponse fitting(HttpResponse response, Reservation room) {
+    private HttpResponse withinBudget(HttpResponse response, Reservation reservation) {
         var bytes = response.body().remaining();
-        return room.add(bytes) || bytes <= limits.ownAnswerBytes()
+        return reservation.add(bytes) || bytes <= limits.fallbackResponseBytes()
                 ? response
-                : handler.refused(HttpResponse.error(503, memory.answersFull(bytes)));
+                : handler.rejected(HttpResponse.error(503, memory.responsesFull(bytes)));
     }
 
-    private FullHttpResponse broken(PartialHttpRequest arrived, Throwable failure) {
-        memory.look(failure);
+    private FullHttpResponse internalError(PartialHttpRequest arrived, Throwable failure) {
+        memory.checkOutOfMemory(failure);
         UNEXPECTED.log("could not handle " + arrived, failure);
         var response = HttpResponse.error(500, "internal error, see the log of this member");
         return encoded(response, arrived.isHead());
@@ -298,31 +298,31 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
             FullHttpResponse response,
-            Reservation room) {
+            Reservation reservation) {
         arrived.release();
         if (state == State.ENDED) {
-            room.release();
+            reservation.release();
             return; // The client has disconnected.
         }
-        if (arrived.isTrusted() && REFUSALS.contains(response.status().code())) {
+        if (arrived.isTrusted() && REJECTIONS.contains(response.status().code())) {
             client.throttle().penalize(PENALTIES_PER_REQUEST);
         }
         var last = draining || !arrived.keepsAlive();
         HttpUtil.setKeepAlive(response.headers(), arrived.version(), !last);
         var sent = context.writeAndFlush(response);
-        sent.addListener(_ -> room.release());
+        sent.addListener(_ -> reservation.release());
         request = null;
         awaitReader(context, sent);
-        goOnOrClose(context, sent, last);
+        readNextOrClose(context, sent, last);
     }
 
-    private void goOnOrClose(ChannelHandlerContext context, ChannelFuture sent, boolean last) {
+    private void readNextOrClose(ChannelHandlerContext context, ChannelFuture sent, boolean last) {
         if (last) {
             endRequests();
             sent.addListener(_ -> context.close());
         } else {
             sent.addListener(
-                    _ -> client.throttle().afterPause(() -> goOn(context, sent.isSuccess())));
+                    _ -> client.throttle().afterPause(() -> readNext(context, sent.isSuccess())));
         }
     }
 
@@ -349,7 +349,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                         context,
                         body,
                         arrived.responses(),
-                        limits.patience().answerNanosMax(),
+                        limits.timeouts().responseTimeoutNanos(),
                         () -> {
                             arrived.release();
                             endStream(context, last);
@@ -361,13 +361,13 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         streamed = null;
         var sent = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
         awaitReader(context, sent);
-        goOnOrClose(context, sent, last || draining);
+        readNextOrClose(context, sent, last || draining);
     }
 
     /// The next request is processed only after the response has been sent. Otherwise a client that
     /// does not read could fill the heap with responses.
-    private void goOn(ChannelHandlerContext context, boolean hasLeft) {
-        if (hasLeft && state == State.ANSWERING) {
+    private void readNext(ChannelHandlerContext context, boolean wasSent) {
+        if (wasSent && state == State.RESPONDING) {
             state = State.READING;
             awaitRequest(context);
             catchUp(context);
@@ -378,10 +378,13 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     private void awaitReader(ChannelHandlerContext context, ChannelFuture sent) {
         stopTimer();
         if (!sent.isDone()) {
-            var patience = limits.patience().answerNanosMax();
+            var timeouts = limits.timeouts().responseTimeoutNanos();
             timer =
                     context.executor()
-                            .schedule(() -> HttpResponses.cutOff(context), patience, NANOSECONDS);
+                            .schedule(
+                                    () -> HttpResponses.disconnectSlowReader(context),
+                                    timeouts,
+                                    NANOSECONDS);
         }
     }
 
@@ -392,19 +395,19 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         catchingUp = true;
-        while (state == State.READING && !sentAhead.isEmpty()) {
-            take(context, sentAhead.remove());
+        while (state == State.READING && !pipelined.isEmpty()) {
+            take(context, pipelined.remove());
         }
         catchingUp = false;
-        if (state == State.ENDED || !sentAhead.isEmpty()) {
+        if (state == State.ENDED || !pipelined.isEmpty()) {
             return;
         }
-        roomAhead.release();
+        pipelinedMemory.release();
         if (state == State.READING) {
-            if (sentTooMuchAhead) {
-                refuse(context, HttpResponse.error(503, memory.requestsFull()));
+            if (isPipelineOverflowed) {
+                reject(context, HttpResponse.error(503, memory.requestsFull()));
             }
-            refuseToWait(context);
+            rejectIfMayNotWait(context);
         }
         client.throttle().setReading(true);
     }
@@ -413,14 +416,14 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
     /// days.
     private void limitWait(ChannelHandlerContext context) {
         if (timer == null) {
-            var patience = limits.patience().requestNanosMax();
-            timer = context.executor().schedule(() -> context.close(), patience, NANOSECONDS);
+            var timeouts = limits.timeouts().requestTimeoutNanos();
+            timer = context.executor().schedule(() -> context.close(), timeouts, NANOSECONDS);
         }
     }
 
-    private void refuse(ChannelHandlerContext context, HttpResponse response) {
+    private void reject(ChannelHandlerContext context, HttpResponse response) {
         end();
-        var encoded = encoded(handler.refused(response), false);
+        var encoded = encoded(handler.rejected(response), false);
         HttpUtil.setKeepAlive(encoded.headers(), HTTP_1_1, false);
         var sent = context.writeAndFlush(encoded);
         awaitReader(context, sent);
@@ -430,7 +433,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private void linger(ChannelHandlerContext context) {
         if (context.channel() instanceof DuplexChannel channel && channel.isActive()) {
-            TlsPipeline.sayGoodbye(context.pipeline());
+            TlsPipeline.sendCloseNotify(context.pipeline());
             channel.shutdownOutput();
             stopTimer();
             timer = context.executor().schedule(() -> context.close(), LINGER_NANOS, NANOSECONDS);
@@ -441,16 +444,16 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private void awaitRequest(ChannelHandlerContext context) {
         stopTimer();
-        var patience = limits.patience().requestNanosMax();
-        timer = context.executor().schedule(() -> timeUp(context), patience, NANOSECONDS);
+        var timeouts = limits.timeouts().requestTimeoutNanos();
+        timer = context.executor().schedule(() -> onRequestTimeout(context), timeouts, NANOSECONDS);
     }
 
-    private void timeUp(ChannelHandlerContext context) {
+    private void onRequestTimeout(ChannelHandlerContext context) {
         if (!decoder.isWithinRequest()) {
             context.close();
         } else {
             var why = "the request did not arrive completely within" + " limits.request_timeout_ms";
-            refuse(context, HttpResponse.error(408, why));
+            reject(context, HttpResponse.error(408, why));
         }
     }
 
@@ -465,10 +468,10 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         }
         state = State.ENDED;
         request = null;
-        sentAhead.forEach(ReferenceCountUtil::release);
-        sentAhead.clear();
-        roomAhead.release();
-        partialHeadRoom.release();
+        pipelined.forEach(ReferenceCountUtil::release);
+        pipelined.clear();
+        pipelinedMemory.release();
+        partialHeadMemory.release();
     }
 
     private void stopTimer() {

@@ -45,7 +45,7 @@ final class HttpResponses {
         return encoded;
     }
 
-    static void cutOff(ChannelHandlerContext context) {
+    static void disconnectSlowReader(ChannelHandlerContext context) {
         var client = context.channel().remoteAddress();
         LIMITED_LOG.warn(
                 "unread responses",

@@ -46,7 +46,7 @@ public final class MessageBatches {
     private int batchBytes;
 
     /// No batch may follow one that was dropped, or the client would miss its messages.
-    private boolean isRefused;
+    private boolean isRejected;
 
     private MessageBatches(ServerCall<?, ?> call, FrameWriter frames, Runnable onSent) {
         this.call = call;
@@ -103,8 +103,8 @@ public final class MessageBatches {
             return;
         }
         var bytes = batchBytes;
-        if (isRefused || !memory.add(bytes)) {
-            refuse();
+        if (isRejected || !memory.add(bytes)) {
+            reject();
             return;
         }
         var messages = frames.channel().alloc().directBuffer(bytes, bytes);
@@ -121,17 +121,17 @@ public final class MessageBatches {
                 stream,
                 messages,
                 () -> {
-                    memory.give(bytes);
+                    memory.shrink(bytes);
                     unsent.addAndGet(-bytes);
                     onSent.run();
                 });
     }
 
-    private void refuse() {
-        if (!isRefused) {
-            isRefused = true;
+    private void reject() {
+        if (!isRejected) {
+            isRejected = true;
             // Clients retry a stream after UNAVAILABLE.
-            close(Status.UNAVAILABLE.withDescription(frames.memory().answersFull(batchBytes)));
+            close(Status.UNAVAILABLE.withDescription(frames.memory().responsesFull(batchBytes)));
         }
         batch.clear();
         batchBytes = 0;

@@ -46,10 +46,10 @@ final class PartialHttpRequest {
     private final PortMemory memory;
     private final Map<String, String> headers;
     private final Classification owner;
-    private final Reservation room;
+    private final Reservation memoryReservation;
 
     /// Replaces `memoryReservation` for a long-lived request.
-    private final Reservation openRoom;
+    private final Reservation openCallReservation;
 
     /// How many bytes of the body are reserved.
     private long reservedBytes;
@@ -68,7 +68,7 @@ final class PartialHttpRequest {
         this.limits = limits;
         this.memory = client.memory();
         checkReadable(head);
-        checkUnderstood(head);
+        checkSupported(head);
         this.head = head;
         this.method = HttpMethod.named(head.method().name()).orElseThrow(() -> unknown(head));
         try {
@@ -83,16 +83,16 @@ final class PartialHttpRequest {
         var session = TlsPipeline.session(context.pipeline());
         var credentials = Credentials.of(headers, session, context.channel().remoteAddress());
         this.owner = client.classify(method + " " + target.path(), credentials);
-        this.room = memory.requests(owner).reservation();
-        this.openRoom = memory.openCalls(owner).reservation();
-        if (!room.add(bytes(head))) {
+        this.memoryReservation = memory.requests(owner).reservation();
+        this.openCallReservation = memory.openCalls(owner).reservation();
+        if (!memoryReservation.add(bytes(head))) {
             throw new HttpRefusal(503, memory.requestsFull());
         }
         try {
             reserve(HttpUtil.getContentLength(head, 0L));
-        } catch (HttpRefusal refusal) {
+        } catch (HttpRefusal rejection) {
             release();
-            throw refusal;
+            throw rejection;
         }
     }
 
@@ -130,23 +130,23 @@ final class PartialHttpRequest {
 
     /// Whether memory is so low that the request must arrive within the current read.
     boolean mayNotWait() {
-        return room.mustArriveAtOnce();
+        return memoryReservation.mustArriveInOneRead();
     }
 
     /// Releases the request's memory, after its response or when it is abandoned.
     void release() {
-        room.release();
-        openRoom.release();
+        memoryReservation.release();
+        openCallReservation.release();
     }
 
     /// Converts the request to a long-lived one that retains only `bodyBytes` of its body.
     ///
     /// @return false if the budget for open calls is exhausted
     private boolean stayOpen(long bodyBytes) {
-        if (!openRoom.resize(bytes(head) + bodyBytes)) {
+        if (!openCallReservation.resize(bytes(head) + bodyBytes)) {
             return false;
         }
-        room.release();
+        memoryReservation.release();
         return true;
     }
 
@@ -204,8 +204,10 @@ final class PartialHttpRequest {
     }
 
     private Optional<Runnable> reserveResponse(long bytes) {
-        var room = responses().reservation();
-        return room.add(bytes) ? Optional.of(room::release) : Optional.empty();
+        var memoryReservation = responses().reservation();
+        return memoryReservation.add(bytes)
+                ? Optional.of(memoryReservation::release)
+                : Optional.empty();
     }
 
     @Override
@@ -226,7 +228,7 @@ final class PartialHttpRequest {
     private void reserve(long bytes) throws HttpRefusal {
         checkBodyBytes(bytes);
         if (bytes > reservedBytes) {
-            if (!room.add(bytes - reservedBytes)) {
+            if (!memoryReservation.add(bytes - reservedBytes)) {
                 throw new HttpRefusal(503, memory.requestsFull());
             }
             reservedBytes = bytes;
@@ -259,7 +261,7 @@ final class PartialHttpRequest {
     }
 
     /// Rejects well-formed requests that need unsupported features.
-    private static void checkUnderstood(io.netty.handler.codec.http.HttpRequest head)
+    private static void checkSupported(io.netty.handler.codec.http.HttpRequest head)
             throws HttpRefusal {
         if (head.protocolVersion().majorVersion() != 1) {
             throw new HttpRefusal(

@@ -86,7 +86,7 @@ record PortMemory(
 
     /// Checks whether a failure was caused by an [OutOfMemoryError], after which other failures may
     /// have gone unnoticed.
-    void look(@Nullable Throwable failure) {
+    void checkOutOfMemory(@Nullable Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
                 exhaustion.complete(cause);
@@ -117,7 +117,7 @@ record PortMemory(
     }
 
     /// The message for a response that cannot be sent. The request was executed.
-    String answersFull(long bytes) {
+    String responsesFull(long bytes) {
         return ("a response of %d bytes exceeds this client's share of %d bytes"
                         + " for unread responses (limits.response_heap_percent). If this"
                         + " was a write, it was applied. Request less data, or use another"

@@ -38,7 +38,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
 
     /// This many connections over the limit get an error message. Further ones are closed
     /// immediately, because each holds a file descriptor until its protocol is known.
-    private static final int REFUSED_IN_WORDS_MAX = 32;
+    private static final int REJECTED_WITH_MESSAGE_MAX = 32;
 
     /// This many streams per connection may outlive their calls without being charged. Every client
     /// has a few, until it has read their status.
@@ -87,8 +87,8 @@ final class ProtocolChoice implements ProtocolNegotiator {
         private @Nullable Object negotiation;
         private @Nullable ClientConnection client;
         private boolean tooMany;
-        private boolean inTheClear;
-        private boolean isRefused;
+        private boolean isPlaintext;
+        private boolean isRejected;
 
         Chooser(GrpcHttp2ConnectionHandler grpc) {
             this.grpc = grpc;
@@ -98,14 +98,14 @@ final class ProtocolChoice implements ProtocolNegotiator {
         public void handlerAdded(ChannelHandlerContext context) {
             var count = connections.incrementAndGet();
             context.channel().closeFuture().addListener(_ -> connections.decrementAndGet());
-            if (count > limits.connectionsMax() + REFUSED_IN_WORDS_MAX) {
+            if (count > limits.connectionsMax() + REJECTED_WITH_MESSAGE_MAX) {
                 var _ = context.close();
                 return;
             }
             client = new ClientConnection(context.channel(), shared);
             tooMany = !client.isAdmitted();
             if (tls != null) {
-                var gate = new TlsDetector(tls, limits.patience().handshakeNanosMax());
+                var gate = new TlsDetector(tls, limits.timeouts().handshakeTimeoutNanos());
                 context.pipeline().addBefore(context.name(), null, gate);
             }
         }
@@ -114,7 +114,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof TlsDetector.Plaintext) {
-                inTheClear = true;
+                isPlaintext = true;
             } else if (negotiation == null) {
                 negotiation = event;
             } else {
@@ -124,30 +124,30 @@ final class ProtocolChoice implements ProtocolNegotiator {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            if (isRefused) {
+            if (isRejected) {
                 in.skipBytes(in.readableBytes());
                 return;
             }
             var first = DetectedProtocol.of(in);
-            if (inTheClear) {
-                refuse(context, in, "this port requires TLS: use https://");
+            if (isPlaintext) {
+                reject(context, in, "this port requires TLS: use https://");
                 return;
             }
             switch (first) {
                 case UNDECIDED -> {}
-                case HTTP2 -> speakGrpc(context, in);
-                case HTTP1 -> speakHttp(context, tooMany ? tooManyConnections() : null);
-                case TLS -> refuse(context, in, "this port serves plaintext, not TLS");
-                case GARBAGE -> refuse(context, in, "neither HTTP/1.1 nor HTTP/2");
+                case HTTP2 -> serveGrpc(context, in);
+                case HTTP1 -> serveHttp(context, tooMany ? tooManyConnections() : null);
+                case TLS -> reject(context, in, "this port serves plaintext, not TLS");
+                case GARBAGE -> reject(context, in, "neither HTTP/1.1 nor HTTP/2");
             }
         }
 
-        private void speakGrpc(ChannelHandlerContext context, ByteBuf in) {
+        private void serveGrpc(ChannelHandlerContext context, ByteBuf in) {
             if (tooMany) {
                 in.skipBytes(in.readableBytes());
-                isRefused = true;
-                handler.refused(tooManyConnections());
-                GrpcRefusal.send(context, tooManyWords());
+                isRejected = true;
+                handler.rejected(tooManyConnections());
+                GrpcRefusal.send(context, tooManyMessage());
                 return;
             }
             context.pipeline().addAfter(context.name(), null, plaintext.newHandler(grpc));
@@ -184,7 +184,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
                                                     - connection.admittedCalls()
                                                     - ENDING_STREAMS_MAX),
                             () -> {
-                                handler.refused(HttpResponse.error(503, memory.inputsFull()));
+                                handler.rejected(HttpResponse.error(503, memory.inputsFull()));
                                 client.throttle().disconnect();
                             });
             grpc.setCumulator(inputs);
@@ -192,7 +192,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
             return connection;
         }
 
-        private void speakHttp(ChannelHandlerContext context, @Nullable HttpResponse refusal) {
+        private void serveHttp(ChannelHandlerContext context, @Nullable HttpResponse rejection) {
             if (context.channel().config() instanceof EpollSocketChannelConfig socket) {
                 // In seconds. An idle stream has no other way to detect a dead client.
                 socket.setTcpKeepIdle(60).setTcpKeepIntvl(15).setTcpKeepCnt(4);
@@ -202,22 +202,23 @@ final class ProtocolChoice implements ProtocolNegotiator {
             pipeline.addAfter(context.name(), DECODER, decoder);
             pipeline.addAfter(DECODER, ENCODER, new HttpResponseEncoder());
             var connection =
-                    new Http11Connection(handler, limits, requireNonNull(client), decoder, refusal);
+                    new Http11Connection(
+                            handler, limits, requireNonNull(client), decoder, rejection);
             pipeline.addAfter(ENCODER, null, connection);
             pipeline.addLast(new GrpcCommandHandler());
             pipeline.remove(this);
         }
 
-        private void refuse(ChannelHandlerContext context, ByteBuf in, String why) {
+        private void reject(ChannelHandlerContext context, ByteBuf in, String why) {
             in.skipBytes(in.readableBytes());
-            speakHttp(context, HttpResponse.error(400, why));
+            serveHttp(context, HttpResponse.error(400, why));
         }
 
         private HttpResponse tooManyConnections() {
-            return HttpResponse.error(503, tooManyWords());
+            return HttpResponse.error(503, tooManyMessage());
         }
 
-        private String tooManyWords() {
+        private String tooManyMessage() {
             return ("too many connections, limits.connections_max is %d: use another" + " member")
                     .formatted(limits.connectionsMax());
         }
@@ -242,7 +243,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            memory.look(failure);
+            memory.checkOutOfMemory(failure);
             context.fireExceptionCaught(failure);
         }
     }

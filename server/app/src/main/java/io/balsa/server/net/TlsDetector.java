@@ -22,17 +22,17 @@ final class TlsDetector extends OptionalSslHandler {
             RateLimitedLog.everyMinute(LoggerFactory.getLogger(TlsDetector.class));
 
     private final NettyTls tls;
-    private final long handshakeNanosMax;
+    private final long handshakeTimeoutNanos;
 
-    TlsDetector(NettyTls tls, long handshakeNanosMax) {
+    TlsDetector(NettyTls tls, long handshakeTimeoutNanos) {
         super(tls.context());
         this.tls = tls;
-        this.handshakeNanosMax = handshakeNanosMax;
+        this.handshakeTimeoutNanos = handshakeTimeoutNanos;
     }
 
     @Override
-    protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext tlsOfTheMoment) {
-        var handler = tls.handler(context.alloc(), handshakeNanosMax);
+    protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext currentContext) {
+        var handler = tls.handler(context.alloc(), handshakeTimeoutNanos);
         context.pipeline().addAfter(context.name(), null, new FailedHandshakes());
         return handler;
     }

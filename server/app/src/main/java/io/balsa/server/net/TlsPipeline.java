@@ -20,7 +20,7 @@ final class TlsPipeline {
     }
 
     /// Sends TLS `close_notify`. Without it, the peer may suspect a truncation attack.
-    static void sayGoodbye(ChannelPipeline pipeline) {
+    static void sendCloseNotify(ChannelPipeline pipeline) {
         var tls = pipeline.get(SslHandler.class);
         if (tls != null) {
             var _ = tls.closeOutbound();

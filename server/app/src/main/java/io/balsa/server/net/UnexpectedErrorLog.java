@@ -21,9 +21,9 @@ public final class UnexpectedErrorLog {
     public void log(String what, Throwable failure) {
         log.debug("{}", what, failure);
         var trace = failure.getStackTrace();
-        var place = trace.length == 0 ? "an unknown location" : trace[0].toString();
+        var location = trace.length == 0 ? "an unknown location" : trace[0].toString();
         rateLimitedLog.warn(
-                failure.getClass() + place,
-                "%s: %s, at %s (stack trace at debug level)".formatted(what, failure, place));
+                failure.getClass() + location,
+                "%s: %s, at %s (stack trace at debug level)".formatted(what, failure, location));
     }
 }

@@ -28,34 +28,34 @@ final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
             promises.add(promise);
             bytes += small.readableBytes();
             if (bytes >= JOINED_BYTES_MAX) {
-                passOn(context);
+                writePending(context);
             }
         } else {
-            passOn(context);
+            writePending(context);
             var _ = context.write(message, promise);
         }
     }
 
     @Override
     public void flush(ChannelHandlerContext context) {
-        passOn(context);
+        writePending(context);
         context.flush();
     }
 
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
-        passOn(context);
+        writePending(context);
         var _ = context.close(promise);
     }
 
     /// Fails the pending writes, which releases their memory.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        passOn(context);
+        writePending(context);
     }
 
     /// The buffer is sized exactly, because it may wait a long time for a slow client.
-    private void passOn(ChannelHandlerContext context) {
+    private void writePending(ChannelHandlerContext context) {
         if (buffers.isEmpty()) {
             return;
         }

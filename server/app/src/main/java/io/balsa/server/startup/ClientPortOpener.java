@@ -278,7 +278,7 @@ final class ClientPortOpener {
                                 Endpoints.isProbe(
                                         request.method() + " " + request.target().path()));
         var tracing = services.tracing();
-        return new RequestIds(tracing == null ? hosts : tracing.following(hosts));
+        return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 
     private ClientPortLimits limits() {

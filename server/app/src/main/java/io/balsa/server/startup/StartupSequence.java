@@ -146,7 +146,7 @@ public final class StartupSequence {
             long cluster,
             ServerMetrics metrics,
             ScheduledExecutorService clock) {
-        metrics.remember(clock);
+        metrics.startRecording(clock);
         AutomaticCompaction.start(store, config.history(), clock);
         StoreQuota.start(store, config.limits().store().bytesMax(), clock);
         if (config.backups() != null) {

@@ -76,7 +76,7 @@ class DrainTest {
     @Test
     void cutsOffWhoeverDoesNotEndInTime() throws Exception {
         var quick = new Timeouts(MINUTE, MINUTE, MINUTE, MILLISECONDS.toNanos(100));
-        var limits = ClientPortLimits.defaults().withPatience(quick);
+        var limits = ClientPortLimits.defaults().withTimeouts(quick);
         var asked = new CompletableFuture<Void>();
         var port =
                 fixture.port(
@@ -106,7 +106,7 @@ class DrainTest {
     @Test
     void closesAtOnceWhenNothingIsUnderWay() throws Exception {
         var patient = new Timeouts(MINUTE, MINUTE, MINUTE, MINUTE);
-        var port = fixture.port(echo(), ClientPortLimits.defaults().withPatience(patient));
+        var port = fixture.port(echo(), ClientPortLimits.defaults().withTimeouts(patient));
         EchoService.say(fixture.grpc(port), "hello");
 
         try (var idle = fixture.socket(port)) {

@@ -228,9 +228,9 @@ class HttpEdgesTest {
     @Test
     void answersHalfARequestWith408WhenItsTimeIsUp() throws Exception {
         var tenth = MILLISECONDS.toNanos(100);
-        var patience =
+        var timeouts =
                 new Timeouts(SECONDS.toNanos(10), tenth, SECONDS.toNanos(10), SECONDS.toNanos(5));
-        var port = fixture.port(echo(), impatient(patience));
+        var port = fixture.port(echo(), impatient(timeouts));
 
         for (var half :
                 new String[] {
@@ -254,7 +254,7 @@ class HttpEdgesTest {
     @Test
     void keepsAnHttpConnectionLongerThanTheHandshakeMayTake() throws Exception {
         var minute = SECONDS.toNanos(60);
-        var patience = new Timeouts(SECONDS.toNanos(2), minute, minute, minute);
+        var timeouts = new Timeouts(SECONDS.toNanos(2), minute, minute, minute);
         var asked = new CompletableFuture<Void>();
         var late = new CompletableFuture<HttpResponse>();
         var port =
@@ -263,7 +263,7 @@ class HttpEdgesTest {
                             asked.complete(null);
                             return late;
                         },
-                        impatient(patience));
+                        impatient(timeouts));
         try (var socket = fixture.socket(port)) {
             var ask = "GET / HTTP/1.1\r\n" + CLOSE;
             socket.getOutputStream().write(ask.getBytes(ISO_8859_1));
@@ -278,8 +278,8 @@ class HttpEdgesTest {
         }
     }
 
-    private static ClientPortLimits impatient(Timeouts patience) {
-        return ClientPortLimits.defaults().withPatience(patience);
+    private static ClientPortLimits impatient(Timeouts timeouts) {
+        return ClientPortLimits.defaults().withTimeouts(timeouts);
     }
 
     private static String read(InputStream in, int bytes) throws Exception {

@@ -434,7 +434,7 @@ class MemoryLimitsTest {
         assertThat(call.answer(1_000, true)).isTrue();
         assertThat(call.answer(1_000, false)).isFalse();
         call.streamClosed(Status.OK);
-        assertThat(connection.ownAnswers().used()).isZero();
+        assertThat(connection.fallbackResponses().used()).isZero();
     }
 
     @Test

@@ -193,7 +193,7 @@ class SlowClientsTest {
         throw new AssertionError("it was never cut off");
     }
 
-    private ClientPort port(HttpHandler handler, Timeouts patience) throws IOException {
-        return fixture.port(handler, ClientPortLimits.defaults().withPatience(patience));
+    private ClientPort port(HttpHandler handler, Timeouts timeouts) throws IOException {
+        return fixture.port(handler, ClientPortLimits.defaults().withTimeouts(timeouts));
     }
 }

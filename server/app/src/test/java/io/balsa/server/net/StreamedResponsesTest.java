@@ -76,8 +76,8 @@ class StreamedResponsesTest {
                     var _ = request.connection().lost().thenAccept(lost::complete);
                     return stream.handle(request);
                 };
-        var patience = new Timeouts(LONG, LONG, MILLISECONDS.toNanos(300), LONG);
-        var port = fixture.port(handler, ClientPortLimits.defaults().withPatience(patience));
+        var timeouts = new Timeouts(LONG, LONG, MILLISECONDS.toNanos(300), LONG);
+        var port = fixture.port(handler, ClientPortLimits.defaults().withTimeouts(timeouts));
 
         try (var socket = fixture.socket(port)) {
             socket.getOutputStream()
@@ -91,11 +91,11 @@ class StreamedResponsesTest {
     @Test
     void keepsASilentStream() throws Exception {
         var stream = new CompletableFuture<StreamedBody.Output>();
-        var patience = new Timeouts(LONG, LONG, MILLISECONDS.toNanos(50), LONG);
+        var timeouts = new Timeouts(LONG, LONG, MILLISECONDS.toNanos(50), LONG);
         var port =
                 fixture.port(
                         streaming(stream::complete),
-                        ClientPortLimits.defaults().withPatience(patience));
+                        ClientPortLimits.defaults().withTimeouts(timeouts));
 
         try (var socket = fixture.socket(port)) {
             socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(ISO_8859_1));

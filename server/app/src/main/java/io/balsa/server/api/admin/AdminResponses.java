@@ -56,16 +56,16 @@ record AdminResponses(MemberAddressLookup addresses) {
     /// @param state the state with the followers' progress
     Membership membership(MembershipEntry held, RaftState state) {
         var membership = held.membership();
-        var answer =
+        var response =
                 Membership.newBuilder()
                         .setEntry(entry(held.id()))
                         .setJoint(membership.isJoint())
                         .setCommitted(held.index() <= state.committed().index());
         for (var id : membership.members()) {
-            answer.addMembers(member(id, membership, state.followers().get(id)));
+            response.addMembers(member(id, membership, state.followers().get(id)));
         }
-        membership.retired().forEach(id -> answer.addRetired(id.value()));
-        return answer.build();
+        membership.retired().forEach(id -> response.addRetired(id.value()));
+        return response.build();
     }
 
     private Member member(

@@ -62,7 +62,7 @@ final class KvRequests {
         return wanted == 0 ? KvStore.HISTORY_MAX : (int) Math.min(wanted, KvStore.HISTORY_MAX);
     }
 
-    static @Nullable IdempotencyToken once(ExecuteRequest request) {
+    static @Nullable IdempotencyToken idempotencyKey(ExecuteRequest request) {
         return request.hasIdempotencyKey()
                 ? SessionHeader.number(request.getIdempotencyKey())
                 : null;

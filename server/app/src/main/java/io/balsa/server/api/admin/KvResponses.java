@@ -19,10 +19,10 @@ import java.util.List;
 final class KvResponses {
     private KvResponses() {}
 
-    static ExecuteResponse.Builder of(CommandCase command, StoreResult answer) {
-        var result = answer.result();
+    static ExecuteResponse.Builder of(CommandCase command, StoreResult builder) {
+        var result = builder.result();
         var response =
-                ExecuteResponse.newBuilder().setTerm(answer.term()).setRevision(result.revision());
+                ExecuteResponse.newBuilder().setTerm(builder.term()).setRevision(result.revision());
         switch (command) {
             case PUT -> response.setPut(put((PutResult) result));
             case DELETE -> response.setDelete(delete((DeleteResult) result));
@@ -35,46 +35,46 @@ final class KvResponses {
     }
 
     private static io.balsa.wire.v1.PutResult put(PutResult result) {
-        var answer = io.balsa.wire.v1.PutResult.newBuilder();
+        var builder = io.balsa.wire.v1.PutResult.newBuilder();
         var previous = result.previous();
         if (previous != null) {
-            answer.setPrevious(pair(previous));
+            builder.setPrevious(keyValue(previous));
         }
-        return answer.build();
+        return builder.build();
     }
 
     private static io.balsa.wire.v1.DeleteResult delete(DeleteResult result) {
         return io.balsa.wire.v1.DeleteResult.newBuilder()
                 .setDeleted(result.deleted())
-                .addAllPrevious(pairs(result.previous()))
+                .addAllPrevious(keyValues(result.previous()))
                 .build();
     }
 
     private static GetResult get(RangeResult result) {
-        var answer = GetResult.newBuilder();
-        result.keyValues().stream().findFirst().ifPresent(found -> answer.setKv(pair(found)));
-        return answer.build();
+        var builder = GetResult.newBuilder();
+        result.keyValues().stream().findFirst().ifPresent(found -> builder.setKv(keyValue(found)));
+        return builder.build();
     }
 
     private static HistoryResult history(RangeResult result) {
         return HistoryResult.newBuilder()
-                .addAllChanges(pairs(result.keyValues()))
+                .addAllChanges(keyValues(result.keyValues()))
                 .setMore(result.more())
                 .build();
     }
 
-    private static List<io.balsa.wire.v1.KeyValue> pairs(List<KeyValue> pairs) {
-        return pairs.stream().map(KvResponses::pair).toList();
+    private static List<io.balsa.wire.v1.KeyValue> keyValues(List<KeyValue> keyValues) {
+        return keyValues.stream().map(KvResponses::keyValue).toList();
     }
 
-    private static io.balsa.wire.v1.KeyValue pair(KeyValue pair) {
+    private static io.balsa.wire.v1.KeyValue keyValue(KeyValue keyValue) {
         return io.balsa.wire.v1.KeyValue.newBuilder()
-                .setKey(string(pair.key()))
-                .setValue(string(pair.value()))
-                .setCreateRevision(pair.createRevision())
-                .setModRevision(pair.modRevision())
-                .setVersion(pair.version())
-                .setLease(pair.lease())
+                .setKey(string(keyValue.key()))
+                .setValue(string(keyValue.value()))
+                .setCreateRevision(keyValue.createRevision())
+                .setModRevision(keyValue.modRevision())
+                .setVersion(keyValue.version())
+                .setLease(keyValue.lease())
                 .build();
     }
 }

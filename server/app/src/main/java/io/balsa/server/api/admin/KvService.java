@@ -25,8 +25,8 @@ public record KvService(StoreRequests requests, V1Errors errors) {
         var command = request.getCommandCase();
         try {
             return request(request)
-                    .map(answer ->
-                            KvResponses.of(command, answer)
+                    .map(reply ->
+                            KvResponses.of(command, reply)
                                     .setMemberId(requests.store().state().member().value())
                                     .build());
         } catch (IllegalArgumentException wrong) {
@@ -36,7 +36,7 @@ public record KvService(StoreRequests requests, V1Errors errors) {
 
     private Request<StoreResult> request(ExecuteRequest request) {
         if (request.hasHistory()) {
-            refuseOnce(request);
+            rejectIdempotencyKey(request);
             var history = request.getHistory();
             return requests.history(
                     ByteStrings.bytes(history.getKey()),
@@ -45,13 +45,13 @@ public record KvService(StoreRequests requests, V1Errors errors) {
         }
         var operation = KvRequests.operation(request);
         if (operation instanceof RangeQuery) {
-            refuseOnce(request);
+            rejectIdempotencyKey(request);
             return requests.read(operation, KvRequests.consistency(request));
         }
-        return requests.write(operation, KvRequests.once(request));
+        return requests.write(operation, KvRequests.idempotencyKey(request));
     }
 
-    private static void refuseOnce(ExecuteRequest request) {
+    private static void rejectIdempotencyKey(ExecuteRequest request) {
         if (request.hasIdempotencyKey()) {
             throw new IllegalArgumentException("a read has no place in a session: leave once out");
         }

@@ -36,10 +36,10 @@ public record LeaseService(Leases leases, V1Errors errors) {
             throw errors.invalid("ttl_millis is required");
         }
         return leases.grant(id, ttlMillis < 0 ? Long.MAX_VALUE : ttlMillis)
-                .map(answer ->
+                .map(reply ->
                         GrantLeaseResponse.newBuilder()
                                 .setId(id)
-                                .setTtlMillis(ttlMillis(answer).getFirst())
+                                .setTtlMillis(ttlMillis(reply).getFirst())
                                 .build());
     }
 
@@ -63,7 +63,7 @@ public record LeaseService(Leases leases, V1Errors errors) {
         return LeaseStatusResponse.newBuilder().setLease(lease).build();
     }
 
-    private static List<Long> ttlMillis(StoreResult answer) {
-        return ((LeaseResult) answer.result()).ttlMillis();
+    private static List<Long> ttlMillis(StoreResult reply) {
+        return ((LeaseResult) reply.result()).ttlMillis();
     }
 }

@@ -19,7 +19,7 @@ final class StatusWatcher {
 
     // Guarded by this, because only one thread at a time may write to a call.
     private @Nullable Subscription subscription;
-    private boolean isOver;
+    private boolean isDone;
     private boolean isBehind;
 
     /// @param onEnd called when the stream has ended
@@ -35,7 +35,7 @@ final class StatusWatcher {
         var begun = group.watch(_ -> show(latest));
         synchronized (this) {
             subscription = begun;
-            if (isOver) {
+            if (isDone) {
                 begun.close();
             }
         }
@@ -48,7 +48,7 @@ final class StatusWatcher {
     }
 
     private synchronized void show(Supplier<MemberStatus> latest) {
-        if (!isOver) {
+        if (!isDone) {
             isBehind = !client.isReady();
             if (!isBehind) {
                 client.send(latest.get());
@@ -57,14 +57,14 @@ final class StatusWatcher {
     }
 
     synchronized void fail(StatusException reason) {
-        if (!isOver) {
+        if (!isDone) {
             end();
             client.fail(reason);
         }
     }
 
     private synchronized void end() {
-        isOver = true;
+        isDone = true;
         onEnd.accept(this);
         if (subscription != null) {
             subscription.close();

@@ -43,7 +43,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     private long reservedBytes;
     private boolean isRequestPaused;
     private boolean isHalfClosed;
-    private boolean isOver;
+    private boolean isDone;
 
     private record Waiting<A>(long bytes, CompletableFuture<A> result) {}
 
@@ -61,7 +61,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         client.disableAutoRequest();
         client.setOnCancelHandler(call::cancel);
         call.onCancel(this::end);
-        client.setOnReadyHandler(this::answerAll);
+        client.setOnReadyHandler(this::sendCompleted);
         client.request(1);
     }
 
@@ -70,7 +70,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         var bytes = REQUEST_BYTES + (long) BYTES_PER_BYTE * request.size();
         if (!reserve(bytes)) {
             end();
-            client.onError(errors.apply(noRoom()));
+            client.onError(errors.apply(overloaded()));
             return;
         }
         var result = service.apply(request);
@@ -81,10 +81,10 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
                 client.request(1);
             }
         }
-        var _ = result.whenComplete((_, _) -> answerAll());
+        var _ = result.whenComplete((_, _) -> sendCompleted());
     }
 
-    private static RequestFailure noRoom() {
+    private static RequestFailure overloaded() {
         return RequestFailure.rejected(
                 FailureCategory.OVERLOADED,
                 "too many stream requests are pending or have unread responses:"
@@ -111,8 +111,8 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     }
 
     /// Sends the completed responses, up to the first pending one.
-    private synchronized void answerAll() {
-        while (!isOver && client.isReady()) {
+    private synchronized void sendCompleted() {
+        while (!isDone && client.isReady()) {
             var next = waiting.peek();
             if (next == null || !next.result().isDone()) {
                 break;
@@ -121,7 +121,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
             release(next.bytes());
             send(next);
         }
-        if (isOver) {
+        if (isDone) {
             return;
         }
         if (isRequestPaused && waiting.size() <= waitingMax / 2) {
@@ -129,7 +129,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
             client.request(1);
         }
         if (isHalfClosed && waiting.isEmpty()) {
-            isOver = true;
+            isDone = true;
             client.onCompleted();
         }
     }
@@ -144,7 +144,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
     }
 
     private synchronized void end() {
-        isOver = true;
+        isDone = true;
         waiting.clear();
     }
 
@@ -158,6 +158,6 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
         synchronized (this) {
             isHalfClosed = true;
         }
-        answerAll();
+        sendCompleted();
     }
 }

@@ -116,26 +116,26 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     }
 
     /// The users and roles, with the header for a response about them.
-    private record Seen(ResponseHeader header, AuthState state) {}
+    private record AuthView(ResponseHeader header, AuthState state) {}
 
-    private Request<Seen> read(PermissionCheck requirement) {
+    private Request<AuthView> read(PermissionCheck requirement) {
         var store = requests.store();
-        Function<KvStore, Seen> question =
+        Function<KvStore, AuthView> view =
                 replica ->
-                        new Seen(
+                        new AuthView(
                                 headers.of(store.state().term(), replica.revision()),
                                 replica.auth());
-        return Request.of(call -> store.query(call, requirement, question, Consistency.LOCAL))
+        return Request.of(call -> store.query(call, requirement, view, Consistency.LOCAL))
                 .requiring(requirement);
     }
 
     private Request<AuthStatusResponse> authStatus() {
         return read((_, _) -> null)
-                .map(seen ->
+                .map(view ->
                         AuthStatusResponse.newBuilder()
-                                .setHeader(seen.header)
-                                .setEnabled(seen.state.isEnabled())
-                                .setAuthRevision(seen.state.revision())
+                                .setHeader(view.header)
+                                .setEnabled(view.state.isEnabled())
+                                .setAuthRevision(view.state.revision())
                                 .build());
     }
 
@@ -214,13 +214,13 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
         return read((authorization, principal) ->
                         authorization.unless(principal, request.getName()::equals))
                 .loggedAs(AuditEvent.read("get user", request.getName()))
-                .mapLarge(seen -> {
-                    var user = seen.state.users().get(request.getName());
+                .mapLarge(view -> {
+                    var user = view.state.users().get(request.getName());
                     if (user == null) {
                         throw RequestFailure.of(Problem.USER_NOT_FOUND);
                     }
                     return AuthUserGetResponse.newBuilder()
-                            .setHeader(seen.header)
+                            .setHeader(view.header)
                             .addAllRoles(user.roles())
                             .build();
                 });
@@ -228,10 +228,10 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
 
     private Request<AuthUserListResponse> userList() {
         return read(PermissionCheck.ROOT)
-                .mapLarge(seen ->
+                .mapLarge(view ->
                         AuthUserListResponse.newBuilder()
-                                .setHeader(seen.header)
-                                .addAllUsers(seen.state.users().keySet())
+                                .setHeader(view.header)
+                                .addAllUsers(view.state.users().keySet())
                                 .build());
     }
 
@@ -245,12 +245,12 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                                                 .roles()
                                                 .contains(request.getRole())))
                 .loggedAs(AuditEvent.read("get role", request.getRole()))
-                .mapLarge(seen -> {
-                    var role = seen.state.roles().get(request.getRole());
+                .mapLarge(view -> {
+                    var role = view.state.roles().get(request.getRole());
                     if (role == null) {
                         throw RequestFailure.of(Problem.ROLE_NOT_FOUND);
                     }
-                    var response = AuthRoleGetResponse.newBuilder().setHeader(seen.header);
+                    var response = AuthRoleGetResponse.newBuilder().setHeader(view.header);
                     role.permissions()
                             .forEach(each -> response.addPerm(EtcdMessages.permission(each)));
                     return response.build();
@@ -259,10 +259,10 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
 
     private Request<AuthRoleListResponse> roleList() {
         return read(PermissionCheck.ROOT)
-                .mapLarge(seen ->
+                .mapLarge(view ->
                         AuthRoleListResponse.newBuilder()
-                                .setHeader(seen.header)
-                                .addAllRoles(seen.state.roles().keySet())
+                                .setHeader(view.header)
+                                .addAllRoles(view.state.roles().keySet())
                                 .build());
     }
 

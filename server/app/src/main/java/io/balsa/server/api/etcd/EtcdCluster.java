@@ -95,15 +95,15 @@ public final class EtcdCluster {
 
     private MemberAddResponse added(String address, MembershipEntry entry) {
         var membership = entry.membership();
-        var answer = MemberAddResponse.newBuilder().setHeader(header());
+        var response = MemberAddResponse.newBuilder().setHeader(header());
         membership
                 .addresses()
                 .forEach((id, known) -> {
                     if (known.equals(address)) {
-                        answer.setMember(member(id, membership));
+                        response.setMember(member(id, membership));
                     }
                 });
-        return answer.addAllMembers(members(membership)).build();
+        return response.addAllMembers(members(membership)).build();
     }
 
     private Request<MemberRemoveResponse> memberRemove(MemberRemoveRequest request)

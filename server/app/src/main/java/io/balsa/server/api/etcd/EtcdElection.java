@@ -61,14 +61,14 @@ public record EtcdElection(ClientElections elections, ResponseHeaders headers) {
         var leader = leader(request.hasLeader(), request.getLeader());
         return elections
                 .proclaim(bytes(leader.getKey()), leader.getRev(), bytes(request.getValue()))
-                .map(answer -> ProclaimResponse.newBuilder().setHeader(headers.of(answer)).build());
+                .map(reply -> ProclaimResponse.newBuilder().setHeader(headers.of(reply)).build());
     }
 
     private Request<ResignResponse> resign(ResignRequest request) throws StatusException {
         var leader = leader(request.hasLeader(), request.getLeader());
         return elections
                 .resign(bytes(leader.getKey()), leader.getRev())
-                .map(answer -> ResignResponse.newBuilder().setHeader(headers.of(answer)).build());
+                .map(reply -> ResignResponse.newBuilder().setHeader(headers.of(reply)).build());
     }
 
     private static LeaderKey leader(boolean isProvided, LeaderKey leader) throws StatusException {

@@ -95,8 +95,8 @@ final class EtcdErrors {
         };
     }
 
-    private static Status unavailable(RequestFailure failure, String whenItDidNotHappen) {
-        return etcd(Status.UNAVAILABLE, failure.mayHaveHappened() ? TIMED_OUT : whenItDidNotHappen);
+    private static Status unavailable(RequestFailure failure, String ifNotApplied) {
+        return etcd(Status.UNAVAILABLE, failure.mayHaveHappened() ? TIMED_OUT : ifNotApplied);
     }
 
     /// The error for a feature of etcd that Balsa does not support (yet).

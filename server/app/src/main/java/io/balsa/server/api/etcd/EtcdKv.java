@@ -43,8 +43,7 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
 
     private Request<RangeResponse> range(RangeRequest request) throws StatusException {
         return requests.read(EtcdRequests.range(request), EtcdRequests.consistency(request))
-                .map(answer ->
-                        EtcdResponses.range(headers.of(answer), (RangeResult) answer.result()));
+                .map(reply -> EtcdResponses.range(headers.of(reply), (RangeResult) reply.result()));
     }
 
     private Request<RangeStream> rangeStream(
@@ -56,7 +55,7 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
                 .withAction(call -> {
                     var stream =
                             new RangeStream(
-                                    (piece, how) -> call.run(requests.read(piece, how)),
+                                    (chunk, how) -> call.run(requests.read(chunk, how)),
                                     headers,
                                     query,
                                     client);
@@ -67,14 +66,14 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
 
     private Request<PutResponse> put(PutRequest request, Metadata metadata) throws StatusException {
         return requests.write(EtcdRequests.put(request), SessionHeader.number(metadata))
-                .map(answer -> EtcdResponses.put(headers.of(answer), (PutResult) answer.result()));
+                .map(reply -> EtcdResponses.put(headers.of(reply), (PutResult) reply.result()));
     }
 
     private Request<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Metadata metadata)
             throws StatusException {
         return requests.write(EtcdRequests.delete(request), SessionHeader.number(metadata))
-                .map(answer ->
-                        EtcdResponses.delete(headers.of(answer), (DeleteResult) answer.result()));
+                .map(reply ->
+                        EtcdResponses.delete(headers.of(reply), (DeleteResult) reply.result()));
     }
 
     /// A transaction that can never write is a read.
@@ -85,12 +84,11 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
                         ? requests.read(txn, EtcdRequests.consistency(request))
                         : requests.write(txn, SessionHeader.number(metadata));
         return executed.map(
-                answer -> EtcdResponses.txn(headers.of(answer), (TxnResult) answer.result()));
+                reply -> EtcdResponses.txn(headers.of(reply), (TxnResult) reply.result()));
     }
 
     private Request<CompactionResponse> compact(CompactionRequest request) {
         return requests.compact(request.getRevision(), request.getPhysical())
-                .map(answer ->
-                        CompactionResponse.newBuilder().setHeader(headers.of(answer)).build());
+                .map(reply -> CompactionResponse.newBuilder().setHeader(headers.of(reply)).build());
     }
 }

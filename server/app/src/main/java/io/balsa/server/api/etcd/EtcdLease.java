@@ -46,27 +46,27 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
         // Rounded up, so that the lease lives for as long as the response says.
         var seconds = Math.max(request.getTTL(), seconds(leases.ttlMillisMin() + 999));
         return leases.grant(id, SECONDS.toMillis(seconds))
-                .map(answer ->
+                .map(reply ->
                         LeaseGrantResponse.newBuilder()
-                                .setHeader(headers.of(answer))
+                                .setHeader(headers.of(reply))
                                 .setID(id)
-                                .setTTL(seconds(ttlMillis(answer)))
+                                .setTTL(seconds(ttlMillis(reply)))
                                 .build());
     }
 
     private Request<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
         return leases.revoke(request.getID())
-                .map(answer ->
-                        LeaseRevokeResponse.newBuilder().setHeader(headers.of(answer)).build());
+                .map(reply ->
+                        LeaseRevokeResponse.newBuilder().setHeader(headers.of(reply)).build());
     }
 
     private Request<LeaseKeepAliveResponse> keepAlive(LeaseKeepAliveRequest request) {
         return leases.renew(List.of(request.getID()))
-                .map(answer ->
+                .map(reply ->
                         LeaseKeepAliveResponse.newBuilder()
-                                .setHeader(headers.of(answer))
+                                .setHeader(headers.of(reply))
                                 .setID(request.getID())
-                                .setTTL(renewed(ttlMillis(answer)))
+                                .setTTL(renewed(ttlMillis(reply)))
                                 .build());
     }
 
@@ -106,8 +106,8 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
         return response.build();
     }
 
-    private static long ttlMillis(StoreResult answer) {
-        return ((LeaseResult) answer.result()).ttlMillis().getFirst();
+    private static long ttlMillis(StoreResult reply) {
+        return ((LeaseResult) reply.result()).ttlMillis().getFirst();
     }
 
     private static long seconds(long millis) {

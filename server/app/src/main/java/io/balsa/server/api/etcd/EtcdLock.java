@@ -35,6 +35,6 @@ public record EtcdLock(Locks locks, ResponseHeaders headers) {
 
     private Request<UnlockResponse> unlock(UnlockRequest request) {
         return locks.release(bytes(request.getKey()))
-                .map(answer -> UnlockResponse.newBuilder().setHeader(headers.of(answer)).build());
+                .map(reply -> UnlockResponse.newBuilder().setHeader(headers.of(reply)).build());
     }
 }

@@ -125,7 +125,7 @@ public final class EtcdMaintenance {
         var type = request.getAlarm();
         if (request.getAction() == AlarmAction.GET) {
             return Request.immediate(() ->
-                    answer(
+                    builder(
                             alarms().stream()
                                     .filter(alarm ->
                                             type == AlarmType.NONE || type == alarm.getAlarm())
@@ -150,15 +150,15 @@ public final class EtcdMaintenance {
                                     PermissionCheck.ROOT,
                                     KvStore::rejectsPuts,
                                     Consistency.LINEARIZABLE)
-                            .thenCompose(refuses ->
-                                    refuses == isRaising || type == AlarmType.CORRUPT
-                                            ? completedFuture(answer(raised))
+                            .thenCompose(rejects ->
+                                    rejects == isRaising || type == AlarmType.CORRUPT
+                                            ? completedFuture(builder(raised))
                                             : store.execute(call, command)
-                                                    .thenApply(_ -> answer(raised)));
+                                                    .thenApply(_ -> builder(raised)));
                 });
     }
 
-    private AlarmResponse answer(List<AlarmMember> alarms) {
+    private AlarmResponse builder(List<AlarmMember> alarms) {
         return AlarmResponse.newBuilder()
                 .setHeader(headers.of(store.state().term()))
                 .addAllAlarms(alarms)
@@ -199,7 +199,7 @@ public final class EtcdMaintenance {
     private StatusResponse status(Size size) {
         var state = store.state();
         var leader = state.leader();
-        var answer =
+        var builder =
                 StatusResponse.newBuilder()
                         .setHeader(headers.of(state.term(), size.revision))
                         .setVersion(VERSION)
@@ -212,13 +212,13 @@ public final class EtcdMaintenance {
                         .setRaftAppliedIndex(state.appliedIndex())
                         .setIsLearner(state.membership().learners().contains(state.member()));
         if (leader == null) {
-            answer.addErrors("etcdserver: no leader");
+            builder.addErrors("etcdserver: no leader");
         }
         for (var alarm : alarms()) {
-            answer.addErrors(
+            builder.addErrors(
                     "memberID:%d alarm:%s".formatted(alarm.getMemberID(), alarm.getAlarm()));
         }
-        return answer.build();
+        return builder.build();
     }
 
     /// The digest with which members compare their state. As in etcd, it is meant for tests and is
@@ -250,17 +250,17 @@ public final class EtcdMaintenance {
                             .join(),
                     revision);
         } catch (IOException failure) {
-            throw new CompletionException(refusal(failure));
-        } catch (StatusException refused) {
-            throw new CompletionException(refused);
+            throw new CompletionException(rejection(failure));
+        } catch (StatusException rejected) {
+            throw new CompletionException(rejected);
         } finally {
             hashing.unlock();
         }
     }
 
-    private HashKVResponse hash(StoreContent content, long asked)
+    private HashKVResponse hash(StoreContent content, long requested)
             throws StatusException, IOException {
-        var revision = asked <= 0 ? content.revision() : asked;
+        var revision = requested <= 0 ? content.revision() : requested;
         if (revision > content.revision()) {
             throw EtcdErrors.of(Problem.FUTURE_REVISION).asException();
         }
@@ -278,11 +278,11 @@ public final class EtcdMaintenance {
     /// There is no older version, so a downgrade is never in progress.
     private static Request<DowngradeResponse> downgrade(DowngradeRequest request) {
         var isVersion = VERSION_FORMAT.matcher(request.getVersion()).matches();
-        var refusal =
+        var rejection =
                 request.getAction() == DowngradeAction.CANCEL
                         ? EtcdErrors.NO_DOWNGRADE
                         : isVersion ? EtcdErrors.BAD_DOWNGRADE : EtcdErrors.NO_VERSION;
-        return Request.invalid(refusal.asException());
+        return Request.invalid(rejection.asException());
     }
 
     private Request<DefragmentResponse> defragment() {
@@ -373,11 +373,11 @@ public final class EtcdMaintenance {
         try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
             sender.send(snapshot);
         } catch (IOException failure) {
-            throw new CompletionException(refusal(failure));
+            throw new CompletionException(rejection(failure));
         }
     }
 
-    private static StatusException refusal(IOException failure) {
+    private static StatusException rejection(IOException failure) {
         return failure instanceof DiskFullException
                 ? Status.RESOURCE_EXHAUSTED
                         .withDescription("balsa: " + failure.getMessage())

@@ -23,50 +23,50 @@ final class EtcdResponses {
     private EtcdResponses() {}
 
     static PutResponse put(ResponseHeader header, PutResult result) {
-        var answer = PutResponse.newBuilder().setHeader(header);
+        var response = PutResponse.newBuilder().setHeader(header);
         var previous = result.previous();
         if (previous != null) {
-            answer.setPrevKv(EtcdMessages.keyValue(previous));
+            response.setPrevKv(EtcdMessages.keyValue(previous));
         }
-        return answer.build();
+        return response.build();
     }
 
     static DeleteRangeResponse delete(ResponseHeader header, DeleteResult result) {
-        var answer =
+        var response =
                 DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());
-        result.previous().forEach(pair -> answer.addPrevKvs(EtcdMessages.keyValue(pair)));
-        return answer.build();
+        result.previous().forEach(keyValue -> response.addPrevKvs(EtcdMessages.keyValue(keyValue)));
+        return response.build();
     }
 
     static RangeResponse range(ResponseHeader header, RangeResult result) {
-        var answer =
+        var response =
                 RangeResponse.newBuilder()
                         .setHeader(header)
                         .setMore(result.more())
                         .setCount(result.count());
-        result.keyValues().forEach(pair -> answer.addKvs(EtcdMessages.keyValue(pair)));
-        return answer.build();
+        result.keyValues().forEach(keyValue -> response.addKvs(EtcdMessages.keyValue(keyValue)));
+        return response.build();
     }
 
     static TxnResponse txn(ResponseHeader header, TxnResult result) {
-        var answer = TxnResponse.newBuilder().setHeader(header).setSucceeded(result.succeeded());
-        result.results().forEach(inner -> answer.addResponses(operation(inner)));
-        return answer.build();
+        var response = TxnResponse.newBuilder().setHeader(header).setSucceeded(result.succeeded());
+        result.results().forEach(inner -> response.addResponses(operation(inner)));
+        return response.build();
     }
 
     private static ResponseOp operation(KvResult result) {
         var revision = ResponseHeader.newBuilder().setRevision(result.revision()).build();
-        var answer = ResponseOp.newBuilder();
+        var response = ResponseOp.newBuilder();
         switch (result) {
-            case PutResult put -> answer.setResponsePut(put(revision, put));
-            case DeleteResult delete -> answer.setResponseDeleteRange(delete(revision, delete));
-            case RangeResult range -> answer.setResponseRange(range(revision, range));
+            case PutResult put -> response.setResponsePut(put(revision, put));
+            case DeleteResult delete -> response.setResponseDeleteRange(delete(revision, delete));
+            case RangeResult range -> response.setResponseRange(range(revision, range));
             case TxnResult txn ->
-                    answer.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn));
+                    response.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn));
             case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ ->
                     throw new IllegalStateException(
                             "not a result of a transaction operation: " + result);
         }
-        return answer.build();
+        return response.build();
     }
 }

@@ -32,10 +32,12 @@ public final class LeaderRequirement implements ServerInterceptor {
     /// @param graceNanos how long streams survive without a leader, so that an election does not
     ///   end them
     public LeaderRequirement(
-            BooleanSupplier hasLeader, long patienceNanos, ScheduledExecutorService clock) {
+            BooleanSupplier hasLeader, long graceNanos, ScheduledExecutorService clock) {
         this.hasLeader = hasLeader;
-        var delay = Math.max(1, patienceNanos / 4);
-        var _ = clock.scheduleWithFixedDelay(() -> look(patienceNanos), delay, delay, NANOSECONDS);
+        var delay = Math.max(1, graceNanos / 4);
+        var _ =
+                clock.scheduleWithFixedDelay(
+                        () -> checkLeader(graceNanos), delay, delay, NANOSECONDS);
     }
 
     @Override
@@ -55,14 +57,14 @@ public final class LeaderRequirement implements ServerInterceptor {
         return new Ending<>(next.startCall(call, headers), () -> streams.remove(call));
     }
 
-    private void look(long patienceNanos) {
+    private void checkLeader(long graceNanos) {
         var now = System.nanoTime();
         if (hasLeader.getAsBoolean()) {
             isLost = false;
         } else if (!isLost) {
             isLost = true;
             lostSince = now;
-        } else if (now - lostSince >= patienceNanos) {
+        } else if (now - lostSince >= graceNanos) {
             streams.forEach(call -> call.close(EtcdErrors.NO_LEADER, new Metadata()));
         }
     }

@@ -27,7 +27,7 @@ final class RangeStream {
     private static final int FIRST_KEYS = 10;
 
     /// The target chunk size, to which the number of keys per chunk adapts.
-    private static final long PIECE_BYTES = 1 << 20;
+    private static final long CHUNK_BYTES = 1 << 20;
 
     private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads;
     private final ResponseHeaders headers;
@@ -35,10 +35,10 @@ final class RangeStream {
 
     // Guarded by this: the client may become ready, or disconnect, while a chunk is being read.
     private RangeQuery rest;
-    private long pieceKeys = FIRST_KEYS;
+    private long chunkKeys = FIRST_KEYS;
     private @Nullable StoreResult first;
     private boolean isReading;
-    private boolean isOver;
+    private boolean isDone;
 
     /// @param query in key order, without a filter
     RangeStream(
@@ -59,7 +59,7 @@ final class RangeStream {
     }
 
     private synchronized void end() {
-        isOver = true;
+        isDone = true;
     }
 
     /// After the first chunk, this member has applied the revision, so the rest can be read
@@ -67,18 +67,18 @@ final class RangeStream {
     private void readNext(Consistency consistency) {
         RangeQuery next;
         synchronized (this) {
-            if (isOver || isReading || (first != null && !client.isReady())) {
+            if (isDone || isReading || (first != null && !client.isReady())) {
                 return;
             }
             isReading = true;
-            next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), pieceKeys) : pieceKeys);
+            next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), chunkKeys) : chunkKeys);
         }
         var _ =
                 reads.apply(next, consistency)
-                        .whenComplete((answer, failure) ->
+                        .whenComplete((reply, failure) ->
                                 Thread.startVirtualThread(() -> {
                                     if (failure == null) {
-                                        send(answer);
+                                        send(reply);
                                         readNext(Consistency.LOCAL);
                                     } else if (RequestFailure.problem(failure)
                                                     == Problem.RESPONSE_TOO_LARGE
@@ -94,59 +94,59 @@ final class RangeStream {
     ///
     /// @return false if a single key was too large
     private synchronized boolean shrink() {
-        pieceKeys = Math.min(FIRST_KEYS, pieceKeys / 2);
-        isReading = pieceKeys == 0;
+        chunkKeys = Math.min(FIRST_KEYS, chunkKeys / 2);
+        isReading = chunkKeys == 0;
         return !isReading;
     }
 
     private synchronized void fail(Throwable reason) {
-        if (!isOver) {
-            isOver = true;
+        if (!isDone) {
+            isDone = true;
             client.fail(reason);
         }
     }
 
-    private synchronized void send(StoreResult answer) {
+    private synchronized void send(StoreResult reply) {
         isReading = false;
-        if (isOver) {
+        if (isDone) {
             return;
         }
-        var piece = (RangeResult) answer.result();
+        var chunk = (RangeResult) reply.result();
         if (first == null) {
-            first = answer;
+            first = reply;
         }
-        isOver = !piece.more() || piece.keyValues().size() == rest.limit();
+        isDone = !chunk.more() || chunk.keyValues().size() == rest.limit();
         client.send(
                 RangeStreamResponse.newBuilder()
-                        .setRangeResponse(isOver ? last(first, piece) : pairs(piece))
+                        .setRangeResponse(isDone ? last(first, chunk) : keyValues(chunk))
                         .build());
-        if (isOver) {
+        if (isDone) {
             client.complete();
         } else {
-            goOnAfter(piece.keyValues(), first.result().revision());
+            continueAfter(chunk.keyValues(), first.result().revision());
         }
     }
 
-    private RangeResponse last(StoreResult first, RangeResult piece) {
+    private RangeResponse last(StoreResult first, RangeResult chunk) {
         var begun = (RangeResult) first.result();
         return EtcdResponses.range(
                 headers.of(first.term(), begun.revision()),
-                new RangeResult(begun.revision(), piece.keyValues(), piece.more(), begun.count()));
+                new RangeResult(begun.revision(), chunk.keyValues(), chunk.more(), begun.count()));
     }
 
-    private static RangeResponse pairs(RangeResult piece) {
+    private static RangeResponse keyValues(RangeResult chunk) {
         return EtcdResponses.range(
                         ResponseHeader.getDefaultInstance(),
-                        new RangeResult(0, piece.keyValues(), false, 0))
+                        new RangeResult(0, chunk.keyValues(), false, 0))
                 .toBuilder()
                 .clearHeader()
                 .build();
     }
 
-    private void goOnAfter(List<KeyValue> piece, long revision) {
-        var last = piece.getLast().key();
+    private void continueAfter(List<KeyValue> chunk, long revision) {
+        var last = chunk.getLast().key();
         var next = Bytes.owning(Arrays.copyOf(last.array(), last.size() + 1));
-        var limit = rest.limit() > 0 ? rest.limit() - piece.size() : 0;
+        var limit = rest.limit() > 0 ? rest.limit() - chunk.size() : 0;
         rest =
                 new RangeQuery(
                         new KeyRange(next, rest.keys().end()),
@@ -155,11 +155,11 @@ final class RangeStream {
                         rest.sort(),
                         limit,
                         rest.projection());
-        var bytes = piece.stream().mapToLong(it -> it.key().size() + it.value().size()).sum();
-        if (bytes < PIECE_BYTES / 2) {
-            pieceKeys *= 2;
-        } else if (bytes > 2 * PIECE_BYTES) {
-            pieceKeys = Math.max(1, pieceKeys / 2);
+        var bytes = chunk.stream().mapToLong(it -> it.key().size() + it.value().size()).sum();
+        if (bytes < CHUNK_BYTES / 2) {
+            chunkKeys *= 2;
+        } else if (bytes > 2 * CHUNK_BYTES) {
+            chunkKeys = Math.max(1, chunkKeys / 2);
         }
     }
 }

@@ -10,8 +10,8 @@ import io.balsa.wire.etcd.ResponseHeader;
 /// @param member this member's id
 public record ResponseHeaders(long cluster, MemberId member) {
     /// The header of a response of the store.
-    ResponseHeader of(StoreResult answer) {
-        return of(answer.term(), answer.result().revision());
+    ResponseHeader of(StoreResult reply) {
+        return of(reply.term(), reply.result().revision());
     }
 
     ResponseHeader of(long term, long revision) {

@@ -21,7 +21,7 @@ final class SnapshotSender extends OutputStream {
     private static final int PART_BYTES = 1 << 16;
 
     /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(60);
+    private static final long GRACE_NANOS = SECONDS.toNanos(60);
 
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
 
@@ -79,7 +79,7 @@ final class SnapshotSender extends OutputStream {
     }
 
     private synchronized void awaitClient() throws IOException {
-        var allowed = PATIENCE_NANOS + SECONDS.toNanos(sentBytes / SLOWEST_BYTES_PER_SECOND);
+        var allowed = GRACE_NANOS + SECONDS.toNanos(sentBytes / SLOWEST_BYTES_PER_SECOND);
         while (!client.isReady()) {
             var left = startNanos + allowed - System.nanoTime();
             if (client.isCancelled() || left <= 0) {

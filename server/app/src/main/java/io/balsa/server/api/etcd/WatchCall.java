@@ -63,7 +63,7 @@ final class WatchCall implements WatchClient {
         this.call = call;
         this.responses = responses;
         this.hub = hub;
-        this.batches = MessageBatches.of(call, this::goOn);
+        this.batches = MessageBatches.of(call, this::resumeIfReady);
     }
 
     /// Starts serving a call. Each of its requests goes through the pipeline.
@@ -101,7 +101,7 @@ final class WatchCall implements WatchClient {
     }
 
     /// The connection is ready again, or some responses were sent.
-    private void goOn() {
+    private void resumeIfReady() {
         if (canResume()) {
             if (isPaused && stream != null) {
                 isPaused = false;
@@ -241,13 +241,13 @@ final class WatchCall implements WatchClient {
             return switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
                 case CANCEL_REQUEST ->
-                        handOver(() -> stream.cancel(request.getCancelRequest().getWatchId()));
-                case PROGRESS_REQUEST -> handOver(stream::requestProgress);
-                case REQUESTUNION_NOT_SET -> handOver(() -> call.request(1));
+                        submit(() -> stream.cancel(request.getCancelRequest().getWatchId()));
+                case PROGRESS_REQUEST -> submit(stream::requestProgress);
+                case REQUESTUNION_NOT_SET -> submit(() -> call.request(1));
             };
         }
 
-        private static Request<Boolean> handOver(Runnable toHub) {
+        private static Request<Boolean> submit(Runnable toHub) {
             return Request.immediate(() -> {
                 toHub.run();
                 return true;
@@ -285,7 +285,7 @@ final class WatchCall implements WatchClient {
                             request.getProgressNotify(),
                             request.getFragment());
             var id = request.getWatchId();
-            return handOver(() -> stream.create(options, id))
+            return submit(() -> stream.create(options, id))
                     .requiring(PermissionCheck.toRead(options.keys()))
                     .loggedAs(AuditEvent.read("watch", options.keys()));
         }
@@ -293,7 +293,7 @@ final class WatchCall implements WatchClient {
         @Override
         public void onReady() {
             if (batches == null) {
-                goOn();
+                resumeIfReady();
             }
         }
 

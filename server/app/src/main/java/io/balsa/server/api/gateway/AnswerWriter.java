@@ -36,23 +36,23 @@ record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
 
     /// Encodes a response as UTF-8 JSON. A large one is encoded by a worker, at the caller's
     /// expense.
-    CompletableFuture<byte[]> json(A answer, CallerContext caller) {
-        return size(answer) > SMALL_BYTES_MAX
-                ? caller.encode(() -> encoded(answer))
-                : CompletableFuture.supplyAsync(() -> encoded(answer), Thread::startVirtualThread);
+    CompletableFuture<byte[]> json(A message, CallerContext caller) {
+        return size(message) > SMALL_BYTES_MAX
+                ? caller.encode(() -> encoded(message))
+                : CompletableFuture.supplyAsync(() -> encoded(message), Thread::startVirtualThread);
     }
 
-    private byte[] encoded(A answer) {
+    private byte[] encoded(A message) {
         try {
-            return JSON.print(message(answer)).getBytes(UTF_8);
+            return JSON.print(message(message)).getBytes(UTF_8);
         } catch (InvalidProtocolBufferException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
     /// The bytes that gRPC would send.
-    int size(A answer) {
-        try (var encoded = method.streamResponse(answer)) {
+    int size(A message) {
+        try (var encoded = method.streamResponse(message)) {
             return encoded.available();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
@@ -60,11 +60,11 @@ record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     }
 
     /// Some services send messages that are already encoded.
-    private Message message(A answer) {
-        if (answer instanceof Message message) {
+    private Message message(A message) {
+        if (message instanceof Message message) {
             return message;
         }
-        try (var encoded = method.streamResponse(answer)) {
+        try (var encoded = method.streamResponse(message)) {
             return DynamicMessage.parseFrom(type, encoded);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

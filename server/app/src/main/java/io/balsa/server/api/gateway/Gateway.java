@@ -82,20 +82,20 @@ public final class Gateway {
         var path = request.variable(PATH);
         var name = names.get(path);
         if (name == null) {
-            return refusal(Status.NOT_FOUND, "the etcd API has no path /v3/" + path);
+            return rejection(Status.NOT_FOUND, "the etcd API has no path /v3/" + path);
         }
         var method = methods.get(name);
         if (method == null) {
-            return refusal(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name));
+            return rejection(Status.UNIMPLEMENTED, "balsa: %s is not supported".formatted(name));
         }
         try {
             return method.read(request);
         } catch (BadRequest wrong) {
-            return refusal(Status.INVALID_ARGUMENT, String.valueOf(wrong.getMessage()));
+            return rejection(Status.INVALID_ARGUMENT, String.valueOf(wrong.getMessage()));
         }
     }
 
-    private static PreparedCall refusal(Status code, String why) {
+    private static PreparedCall rejection(Status code, String why) {
         return _ -> completedFuture(GatewayErrors.response(code.withDescription(why)));
     }
 }

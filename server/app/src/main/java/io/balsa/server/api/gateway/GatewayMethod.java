@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 ///
 /// @param emptyRequest a request without any field
 record GatewayMethod<Q, A>(
-        ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> answers) {
+        ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> writer) {
 
     /// Headers with this prefix become gRPC metadata, without the prefix.
     private static final String METADATA = "grpc-metadata-";
@@ -67,8 +67,8 @@ record GatewayMethod<Q, A>(
         }
         InProcessCall.Client<A> client =
                 method.getType().serverSendsOneMessage()
-                        ? new SingleResponse<>(answers, caller)
-                        : new ResponseStream<>(answers, caller, http.connection());
+                        ? new SingleResponse<>(writer, caller)
+                        : new ResponseStream<>(writer, caller, http.connection());
         new InProcessCall<>(method, http.connection(), requests, client)
                 .start(definition.getServerCallHandler(), metadata(http));
         return client.response().toCompletableFuture();

@@ -64,7 +64,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     /// The service's outstanding demand for requests.
     private final AtomicInteger wanted = new AtomicInteger();
 
-    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final AtomicBoolean isDone = new AtomicBoolean();
     private volatile boolean isCancelled;
     private volatile ServerCall.@Nullable Listener<Q> service;
 
@@ -117,7 +117,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     }
 
     private boolean isActive() {
-        return !isOver.get() && !isCancelled;
+        return !isDone.get() && !isCancelled;
     }
 
     /// Delivers the requests that the service has demanded.
@@ -159,14 +159,14 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public void sendMessage(A message) {
-        if (!isOver.get()) {
+        if (!isDone.get()) {
             client.onMessage(message);
         }
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
-        if (isOver.compareAndSet(false, true)) {
+        if (isDone.compareAndSet(false, true)) {
             client.onEnd(status);
             connection
                     .eventLoop()

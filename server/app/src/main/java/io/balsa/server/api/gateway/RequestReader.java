@@ -227,13 +227,13 @@ final class RequestReader {
 
     /// The error for a value that does not fit its field.
     private BadRequest wrong(String expected) {
-        var place = json.currentTokenLocation();
+        var location = json.currentTokenLocation();
         var name = json.getParsingContext().pathAsPointer().toString();
         return new BadRequest(
                 "line %d, column %d: %s must be %s"
                         .formatted(
-                                place.getLineNr(),
-                                place.getColumnNr(),
+                                location.getLineNr(),
+                                location.getColumnNr(),
                                 name.isEmpty() ? "the body" : name,
                                 expected));
     }

@@ -50,7 +50,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Completes once the response head has been written.
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
-    private final AnswerWriter<A> answers;
+    private final AnswerWriter<A> writer;
     private final CallerContext caller;
     private final HttpConnection connection;
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -61,12 +61,12 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     /// Used by these steps only.
-    private boolean isOver;
+    private boolean isDone;
 
-    ResponseStream(AnswerWriter<A> answers, CallerContext caller, HttpConnection connection) {
+    ResponseStream(AnswerWriter<A> writer, CallerContext caller, HttpConnection connection) {
         this.connection = connection;
         this.caller = caller;
-        this.answers = answers;
+        this.writer = writer;
     }
 
     @Override
@@ -93,21 +93,21 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
 
     @Override
     public boolean isReady() {
-        if (hasRoom()) {
+        if (hasCapacity()) {
             return true;
         }
         isServiceWaiting = true;
-        return hasRoom();
+        return hasCapacity();
     }
 
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         return pendingBytes.get() < PENDING_BYTES_MAX
                 && (!body.isDone() || body.isCancelled() || body.join().isWritable());
     }
 
     @Override
     public void onWritable() {
-        if (isServiceWaiting && hasRoom()) {
+        if (isServiceWaiting && hasCapacity()) {
             isServiceWaiting = false;
             requireNonNull(service).resume();
         }
@@ -116,7 +116,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// A message is charged to the client while it waits to be encoded.
     @Override
     public void onMessage(A message) {
-        var bytes = answers.size(message);
+        var bytes = writer.size(message);
         pendingBytes.addAndGet(bytes);
         var release = connection.reserve().apply(bytes).orElse(null);
         if (release == null) {
@@ -126,7 +126,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         then(
                 () -> {
                     response.complete(HttpResponse.streamed(200, "application/json", this));
-                    var line = line(answers.json(message, caller).join());
+                    var line = line(writer.json(message, caller).join());
                     release.run();
                     if (!body.join().write(line)) {
                         endWithoutMemory();
@@ -142,9 +142,9 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         end(NO_MEMORY);
     }
 
-    private static ByteBuffer line(byte[] answer) {
-        var line = ByteBuffer.allocate(BEFORE.length + answer.length + AFTER.length);
-        return line.put(BEFORE).put(answer).put(AFTER).flip();
+    private static ByteBuffer line(byte[] message) {
+        var line = ByteBuffer.allocate(BEFORE.length + message.length + AFTER.length);
+        return line.put(BEFORE).put(message).put(AFTER).flip();
     }
 
     @Override
@@ -153,7 +153,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     }
 
     private void end(Status status) {
-        isOver = true;
+        isDone = true;
         if (!response.isDone()) {
             response.complete(
                     status.isOk() ? HttpResponse.json(200, "") : GatewayErrors.response(status));
@@ -179,13 +179,13 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     }
 
     private void run(Runnable step) {
-        if (isOver || body.isCancelled()) {
+        if (isDone || body.isCancelled()) {
             return;
         }
         try {
             step.run();
         } catch (CancellationException _) {
-            isOver = true; // The client has disconnected.
+            isDone = true; // The client has disconnected.
         } catch (RuntimeException failure) {
             requireNonNull(service).cancel();
             if (FailureCauses.of(failure) instanceof RequestFailure dropped) {

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletionStage;
 /// The HTTP response to a unary call.
 final class SingleResponse<A> implements InProcessCall.Client<A> {
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-    private final AnswerWriter<A> answers;
+    private final AnswerWriter<A> writer;
     private final CallerContext caller;
-    private volatile @Nullable A answer;
+    private volatile @Nullable A received;
 
-    SingleResponse(AnswerWriter<A> answers, CallerContext caller) {
+    SingleResponse(AnswerWriter<A> writer, CallerContext caller) {
         this.caller = caller;
-        this.answers = answers;
+        this.writer = writer;
     }
 
     @Override
@@ -28,18 +28,18 @@ final class SingleResponse<A> implements InProcessCall.Client<A> {
 
     @Override
     public void onMessage(A message) {
-        answer = message;
+        received = message;
     }
 
     /// Keeps JSON encoding off the apply thread.
     @Override
     public void onEnd(Status status) {
-        var message = answer;
+        var message = received;
         if (!status.isOk() || message == null) {
             response.complete(GatewayErrors.response(status));
         } else {
             var _ =
-                    answers.json(message, caller)
+                    writer.json(message, caller)
                             .whenComplete((json, failure) -> {
                                 if (failure == null) {
                                     response.complete(HttpResponse.json(200, json));

@@ -34,7 +34,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
     private static final long BYTES_MAX = 64 << 20;
 
     /// The fixed cost of visiting a key-value, in equivalent bytes searched.
-    private static final int PAIR_BYTES = 100;
+    private static final int KEY_VALUE_BYTES = 100;
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
@@ -54,9 +54,9 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                         store.scan(
                                 call,
                                 requirement,
-                                pairs -> {
+                                keyValues -> {
                                     var search = new Search(wanted);
-                                    pairs.scan(rest, search);
+                                    keyValues.scan(rest, search);
                                     return search.response();
                                 }))
                 .requiring(requirement)
@@ -74,13 +74,13 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
     }
 
     private record Wanted(int prefixBytes, SubstringSearch text, boolean isInValues) {
-        boolean matches(KeyValue pair) {
-            return text.occursIn(pair.key().array(), prefixBytes)
-                    || (isInValues && text.occursIn(pair.value().array(), 0));
+        boolean matches(KeyValue keyValue) {
+            return text.occursIn(keyValue.key().array(), prefixBytes)
+                    || (isInValues && text.occursIn(keyValue.value().array(), 0));
         }
 
-        long cost(KeyValue pair) {
-            return PAIR_BYTES + (isInValues ? pair.bytes() : pair.key().size());
+        long cost(KeyValue keyValue) {
+            return KEY_VALUE_BYTES + (isInValues ? keyValue.bytes() : keyValue.key().size());
         }
     }
 
@@ -98,16 +98,16 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         }
 
         @Override
-        public boolean visit(KeyValue pair) {
+        public boolean visit(KeyValue keyValue) {
             if (found.size() == FOUND_MAX || foundBytes > FOUND_BYTES_MAX || bytes > BYTES_MAX) {
-                next = pair.key();
+                next = keyValue.key();
                 return false;
             }
             seen++;
-            bytes += wanted.cost(pair);
-            if (wanted.matches(pair)) {
-                found.add(pair.withoutValue());
-                foundBytes += pair.key().size();
+            bytes += wanted.cost(keyValue);
+            if (wanted.matches(keyValue)) {
+                found.add(keyValue.withoutValue());
+                foundBytes += keyValue.key().size();
             }
             return true;
         }
@@ -117,10 +117,10 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                     200,
                     body -> {
                         var list = body.putArray("found");
-                        for (var pair : found) {
+                        for (var keyValue : found) {
                             list.addObject()
-                                    .put("key", pair.key().array())
-                                    .put("mod_revision", pair.modRevision());
+                                    .put("key", keyValue.key().array())
+                                    .put("mod_revision", keyValue.modRevision());
                         }
                         body.put("seen", seen);
                         if (next != null) {

@@ -33,7 +33,8 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
                                         ranges.stream()
                                                 .allMatch(keys ->
                                                         authorization.state().mayRead(user, keys)));
-        return Request.of(call -> store.scan(call, toReadAll, pairs -> response(pairs, ranges)))
+        return Request.of(call ->
+                        store.scan(call, toReadAll, keyValues -> response(keyValues, ranges)))
                 .requiring(toReadAll);
     }
 
@@ -57,15 +58,15 @@ record KeySizes(ReplicatedStore store) implements HttpApi.Route {
         return ranges;
     }
 
-    private static HttpResponse response(OrderedKeyValues pairs, List<KeyRange> ranges) {
+    private static HttpResponse response(OrderedKeyValues keyValues, List<KeyRange> ranges) {
         return Json.response(
                 200,
                 body -> {
                     var list = body.putArray("sizes");
                     for (var keys : ranges) {
                         list.addObject()
-                                .put("keys", pairs.count(keys))
-                                .put("bytes", pairs.bytes(keys));
+                                .put("keys", keyValues.count(keys))
+                                .put("bytes", keyValues.bytes(keys));
                     }
                 });
     }

@@ -16,10 +16,10 @@ record LeaseList(Leases leases) implements HttpApi.Route {
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
         // One extra key reveals whether there are more.
-        return leases.summary(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::form);
+        return leases.summary(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::render);
     }
 
-    private static HttpResponse form(Leases.Summary some) {
+    private static HttpResponse render(Leases.Summary some) {
         return Json.response(
                 200,
                 body -> {

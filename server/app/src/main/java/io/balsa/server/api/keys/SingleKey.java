@@ -23,7 +23,7 @@ record SingleKey(StoreRequests requests) {
     Request<HttpResponse> read(HttpRequest request) throws BadRequest {
         var key = request.variable("key");
         return requests.read(RangeQuery.of(KeyRange.of(Bytes.of(key))), consistency(request))
-                .map(answer -> value(key, (RangeResult) answer.result()));
+                .map(reply -> value(key, (RangeResult) reply.result()));
     }
 
     private static Consistency consistency(HttpRequest request) throws BadRequest {

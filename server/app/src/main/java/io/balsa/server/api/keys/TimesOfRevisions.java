@@ -22,7 +22,7 @@ record TimesOfRevisions(RevisionTimes times) implements HttpApi.Route {
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         var revisions = revisions(request);
         return Request.of(
-                call -> call.compute(() -> form(revisions.stream().map(times::of).toList())));
+                call -> call.compute(() -> render(revisions.stream().map(times::of).toList())));
     }
 
     private static List<Long> revisions(HttpRequest request) throws BadRequest {
@@ -39,7 +39,7 @@ record TimesOfRevisions(RevisionTimes times) implements HttpApi.Route {
         return revisions;
     }
 
-    private static HttpResponse form(List<Span> found) {
+    private static HttpResponse render(List<Span> found) {
         return Json.response(
                 200,
                 body -> {

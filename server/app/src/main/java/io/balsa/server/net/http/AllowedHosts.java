@@ -62,7 +62,7 @@ public record AllowedHosts(
     }
 
     @Override
-    public HttpResponse refused(HttpResponse refusal) {
-        return handler.refused(refusal);
+    public HttpResponse rejected(HttpResponse rejection) {
+        return handler.rejected(rejection);
     }
 }

@@ -12,7 +12,7 @@ public interface HttpHandler {
 
     /// Called when the port rejects an invalid request with `rejection`. Returns the response to
     /// send, which may add to it. Called on an event loop, so it must not block.
-    default HttpResponse refused(HttpResponse refusal) {
-        return refusal;
+    default HttpResponse rejected(HttpResponse rejection) {
+        return rejection;
     }
 }

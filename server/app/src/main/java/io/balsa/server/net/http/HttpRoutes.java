@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 /// first matching route wins. Add all routes before the first request.
 public final class HttpRoutes implements HttpHandler {
     /// The pattern that is reported for unknown paths.
-    public static final String NOWHERE = "unknown";
+    public static final String UNKNOWN_ROUTE = "unknown";
 
     /// The prefix of a variable that matches the rest of the path.
     private static final String REST = "{+";
@@ -55,10 +55,10 @@ public final class HttpRoutes implements HttpHandler {
         /// @param pattern the route's pattern; [#UNKNOWN_ROUTE] if none matches
         /// @param status 500 if the handler failed
         /// @param nanos the time from the complete request to its response
-        void onAnswered(HttpMethod method, String pattern, int status, long nanos);
+        void onResponse(HttpMethod method, String pattern, int status, long nanos);
 
         /// The port has rejected an invalid request. Must be fast.
-        default void onRefused(int status) {}
+        default void onRejected(int status) {}
     }
 
     /// Adds a route.
@@ -80,7 +80,7 @@ public final class HttpRoutes implements HttpHandler {
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         var since = System.nanoTime();
         var allowed = new LinkedHashSet<String>();
-        var known = NOWHERE;
+        var known = UNKNOWN_ROUTE;
         for (var route : routes) {
             var variables = match(route.segments, request.target().segments());
             if (variables.isPresent() && route.method == request.method()) {
@@ -90,15 +90,15 @@ public final class HttpRoutes implements HttpHandler {
                 allowed.add(route.method.name());
             }
         }
-        var refusal = refusal(request, allowed);
-        listener.onAnswered(request.method(), known, refusal.status(), System.nanoTime() - since);
-        return completedStage(refusal);
+        var rejection = rejection(request, allowed);
+        listener.onResponse(request.method(), known, rejection.status(), System.nanoTime() - since);
+        return completedStage(rejection);
     }
 
     @Override
-    public HttpResponse refused(HttpResponse refusal) {
-        listener.onRefused(refusal.status());
-        return refusal;
+    public HttpResponse rejected(HttpResponse rejection) {
+        listener.onRejected(rejection.status());
+        return rejection;
     }
 
     private CompletionStage<HttpResponse> reported(HttpRequest request, Route route, long since) {
@@ -106,12 +106,12 @@ public final class HttpRoutes implements HttpHandler {
                 .handle(request)
                 .whenComplete((response, failure) -> {
                     var status = failure == null ? response.status() : 500;
-                    listener.onAnswered(
+                    listener.onResponse(
                             route.method, route.pattern, status, System.nanoTime() - since);
                 });
     }
 
-    private HttpResponse refusal(HttpRequest request, Set<String> allowed) {
+    private HttpResponse rejection(HttpRequest request, Set<String> allowed) {
         var path = request.target().path();
         if (request.target().isAsterisk()) {
             routes.forEach(route -> allowed.add(route.method.name()));

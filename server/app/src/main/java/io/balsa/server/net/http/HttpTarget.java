@@ -39,9 +39,9 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
             return new HttpTarget(line, List.of(), Map.of());
         }
         var target = line.startsWith("/") ? line : withoutOrigin(line);
-        var question = target.indexOf('?');
-        var path = question < 0 ? target : target.substring(0, question);
-        var query = question < 0 ? "" : target.substring(question + 1);
+        var queryStart = target.indexOf('?');
+        var path = queryStart < 0 ? target : target.substring(0, queryStart);
+        var query = queryStart < 0 ? "" : target.substring(queryStart + 1);
         return new HttpTarget(path, segments(path), parameters(query));
     }
 
@@ -72,11 +72,11 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
 
     private static Map<String, String> parameters(String query) {
         var parameters = new LinkedHashMap<String, String>();
-        for (var pair : query.split("&", -1)) {
-            if (!pair.isEmpty()) {
-                var equals = pair.indexOf('=');
-                var name = equals < 0 ? pair : pair.substring(0, equals);
-                var value = equals < 0 ? "" : decode(pair.substring(equals + 1));
+        for (var parameter : query.split("&", -1)) {
+            if (!parameter.isEmpty()) {
+                var equals = parameter.indexOf('=');
+                var name = equals < 0 ? parameter : parameter.substring(0, equals);
+                var value = equals < 0 ? "" : decode(parameter.substring(equals + 1));
                 if (parameters.put(decode(name), value) != null) {
                     throw new IllegalArgumentException(
                             "duplicate query parameter %s".formatted(name));

@@ -97,12 +97,12 @@ public final class Json {
 
     /// Converts a parser error for the client.
     public static BadRequest malformed(JsonProcessingException broken) {
-        var place = broken.getLocation();
+        var position = broken.getLocation();
         return new BadRequest(
                 "malformed JSON at line %d, column %d: %s"
                         .formatted(
-                                place == null ? 1 : place.getLineNr(),
-                                place == null ? 1 : place.getColumnNr(),
+                                position == null ? 1 : position.getLineNr(),
+                                position == null ? 1 : position.getColumnNr(),
                                 reason(broken)));
     }
 
@@ -112,15 +112,15 @@ public final class Json {
         try {
             return UTF_8.newDecoder().decode(rest).toString();
         } catch (CharacterCodingException _) {
-            var place = rest.position() - body.position() + 1;
-            throw new BadRequest("malformed JSON: invalid UTF-8 at byte %d".formatted(place));
+            var position = rest.position() - body.position() + 1;
+            throw new BadRequest("malformed JSON: invalid UTF-8 at byte %d".formatted(position));
         }
     }
 
     /// The parser's message, without its remark on where an unfinished object began.
     private static String reason(JsonProcessingException broken) {
-        var words = String.valueOf(broken.getOriginalMessage());
-        var aside = words.indexOf(" (start marker");
-        return aside < 0 ? words : words.substring(0, aside);
+        var message = String.valueOf(broken.getOriginalMessage());
+        var aside = message.indexOf(" (start marker");
+        return aside < 0 ? message : message.substring(0, aside);
     }
 }

@@ -22,7 +22,7 @@ public record RequestIds(HttpHandler handler) implements HttpHandler {
     }
 
     @Override
-    public HttpResponse refused(HttpResponse refusal) {
-        return handler.refused(refusal).with(HEADER, UUID.randomUUID().toString());
+    public HttpResponse rejected(HttpResponse rejection) {
+        return handler.rejected(rejection).with(HEADER, UUID.randomUUID().toString());
     }
 }

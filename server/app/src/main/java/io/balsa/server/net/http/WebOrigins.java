@@ -45,8 +45,8 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
                             "access-control-allow-methods", "GET, POST, PUT, DELETE, OPTIONS",
                             "access-control-allow-headers", "accept, content-type, authorization",
                             "access-control-max-age", "600");
-            var answer = new HttpResponse(204, permission, ByteBuffer.allocate(0));
-            return completedStage(readable(answer, origin));
+            var preflight = new HttpResponse(204, permission, ByteBuffer.allocate(0));
+            return completedStage(readable(preflight, origin));
         }
         return handler.handle(request).thenApply(response -> readable(response, origin));
     }
@@ -61,7 +61,7 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
     }
 
     @Override
-    public HttpResponse refused(HttpResponse refusal) {
-        return handler.refused(refusal);
+    public HttpResponse rejected(HttpResponse rejection) {
+        return handler.rejected(rejection);
     }
 }

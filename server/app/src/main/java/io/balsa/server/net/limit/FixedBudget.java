@@ -24,11 +24,11 @@ public final class FixedBudget implements MemoryBudget {
                 return before + bytes > bytesMax - bytesMax / 8 ? Grant.NEARLY_FULL : Grant.GRANTED;
             }
         }
-        return Grant.REFUSED;
+        return Grant.REJECTED;
     }
 
     @Override
-    public void giveBack(long bytes) {
+    public void release(long bytes) {
         used.addAndGet(-bytes);
     }
 }

@@ -30,7 +30,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
     /// Up to this many buffers are scanned after every read.
     private static final int FEW = 16;
 
-    private static final int LOOK_SECONDS = 1;
+    private static final int SCAN_SECONDS = 1;
 
     private final Channel channel;
     private final Supplier<MemoryBudget> owner;
@@ -49,9 +49,9 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
 
     /// The buffer count that triggers the next scan. It grows with the count; otherwise a client
     /// could force a scan of thousands of buffers for every byte.
-    private int lookAt;
+    private int scanAt;
 
-    private boolean isLookPlanned;
+    private boolean isScanScheduled;
 
     /// @param owner the budget of the connection's current owner
     /// @param endedStreams the number of open streams without a call
@@ -83,13 +83,13 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
 
     /// Called at the end of a read.
     public void onReadComplete() {
-        if (kept.size() <= FEW || kept.size() >= lookAt) {
-            look();
+        if (kept.size() <= FEW || kept.size() >= scanAt) {
+            scan();
         }
         reserve();
     }
 
-    private void look() {
+    private void scan() {
         var bytes = 0L;
         for (var each = kept.iterator(); each.hasNext(); ) {
             var buffer = each.next();
@@ -101,7 +101,7 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
                 bytes += buffer.capacity() + (long) others * FRAME_BYTES;
             }
         }
-        lookAt = 2 * kept.size();
+        scanAt = 2 * kept.size();
         bufferBytes = bytes;
     }
 
@@ -120,17 +120,17 @@ public final class InputMemory implements ByteToMessageDecoder.Cumulator {
         var bytes = bufferBytes + (long) lingeringStreams * STREAM_BYTES;
         if (!memory.resize(bytes)) {
             onFull.run();
-        } else if ((bytes > 0 || ended > 0) && !isLookPlanned) {
+        } else if ((bytes > 0 || ended > 0) && !isScanScheduled) {
             // The service may read the rest without another read here.
-            isLookPlanned = true;
-            var _ = channel.eventLoop().schedule(this::lookAgain, LOOK_SECONDS, SECONDS);
+            isScanScheduled = true;
+            var _ = channel.eventLoop().schedule(this::rescan, SCAN_SECONDS, SECONDS);
         }
     }
 
-    private void lookAgain() {
-        isLookPlanned = false;
+    private void rescan() {
+        isScanScheduled = false;
         lingeringStreams = endedStreams.getAsInt();
-        look();
+        scan();
         reserve();
     }
 

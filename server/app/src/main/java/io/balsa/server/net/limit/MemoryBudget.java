@@ -15,14 +15,14 @@ public interface MemoryBudget {
         GRANTED,
         /// Granted from the part reserved for messages that arrive in one read.
         NEARLY_FULL,
-        REFUSED
+        REJECTED
     }
 
     /// Takes memory, if available.
     Grant take(long bytes, boolean isSmall);
 
     /// Returns memory that was taken.
-    void giveBack(long bytes);
+    void release(long bytes);
 
     /// A new, empty reservation for one message.
     default Reservation reservation() {
@@ -36,20 +36,20 @@ public interface MemoryBudget {
             @Override
             public Grant take(long bytes, boolean isSmall) {
                 var here = first.take(bytes, isSmall);
-                if (here == Grant.REFUSED) {
+                if (here == Grant.REJECTED) {
                     return here;
                 }
                 var there = other.take(bytes, isSmall);
-                if (there == Grant.REFUSED) {
-                    first.giveBack(bytes);
+                if (there == Grant.REJECTED) {
+                    first.release(bytes);
                 }
                 return there == Grant.GRANTED ? here : there;
             }
 
             @Override
-            public void giveBack(long bytes) {
-                first.giveBack(bytes);
-                other.giveBack(bytes);
+            public void release(long bytes) {
+                first.release(bytes);
+                other.release(bytes);
             }
         };
     }

@@ -6,8 +6,8 @@ import io.balsa.server.net.limit.MemoryBudget.Grant;
 public final class Reservation {
     private final MemoryBudget budget;
     private long bytes;
-    private boolean isOver;
-    private boolean mustArriveAtOnce;
+    private boolean isDone;
+    private boolean mustArriveInOneRead;
 
     Reservation(MemoryBudget budget) {
         this.budget = budget;
@@ -17,15 +17,15 @@ public final class Reservation {
     ///
     /// @return whether it succeeded; always true after [#end], without reserving anything
     public synchronized boolean add(long more) {
-        if (isOver) {
+        if (isDone) {
             return true;
         }
         var grant = budget.take(more, bytes + more <= MemoryBudget.SMALL_BYTES_MAX);
-        if (grant == Grant.REFUSED) {
+        if (grant == Grant.REJECTED) {
             return false;
         }
         bytes += more;
-        mustArriveAtOnce |= grant == Grant.NEARLY_FULL;
+        mustArriveInOneRead |= grant == Grant.NEARLY_FULL;
         return true;
     }
 
@@ -34,11 +34,11 @@ public final class Reservation {
         if (!add(more)) {
             return false;
         }
-        if (!mustArriveAtOnce) {
+        if (!mustArriveInOneRead) {
             return true;
         }
-        mustArriveAtOnce = false;
-        give(more);
+        mustArriveInOneRead = false;
+        shrink(more);
         return false;
     }
 
@@ -47,7 +47,7 @@ public final class Reservation {
         if (wanted > bytes) {
             return add(wanted - bytes);
         }
-        give(bytes - wanted);
+        shrink(bytes - wanted);
         return true;
     }
 
@@ -56,27 +56,27 @@ public final class Reservation {
     }
 
     /// Whether it uses memory reserved for messages that arrive in one read.
-    public synchronized boolean mustArriveAtOnce() {
-        return mustArriveAtOnce;
+    public synchronized boolean mustArriveInOneRead() {
+        return mustArriveInOneRead;
     }
 
     /// Releases some bytes.
-    public synchronized void give(long fewer) {
-        if (!isOver && fewer > 0) {
-            budget.giveBack(fewer);
+    public synchronized void shrink(long fewer) {
+        if (!isDone && fewer > 0) {
+            budget.release(fewer);
             bytes -= fewer;
         }
     }
 
     /// Releases everything. May be called again.
     public synchronized void release() {
-        give(bytes);
-        mustArriveAtOnce = false;
+        shrink(bytes);
+        mustArriveInOneRead = false;
     }
 
     /// Releases everything permanently. Later reservations have no effect.
     public synchronized void end() {
         release();
-        isOver = true;
+        isDone = true;
     }
 }

@@ -49,7 +49,7 @@ public final class SharedBudget {
             }
 
             @Override
-            public void giveBack(long bytes) {
+            public void release(long bytes) {
                 refund(owner, isTrusted, bytes);
             }
         };
@@ -81,7 +81,7 @@ public final class SharedBudget {
                         ? share(bytesMax, used() - held)
                         : share(untrustedBytesMax(), untrusted.bytes - held);
         if (held + bytes > (isSmall ? share : share - share / 8)) {
-            return Grant.REFUSED;
+            return Grant.REJECTED;
         }
         if (account == null) {
             account = new Account();

@@ -24,7 +24,7 @@ final class HttpMeters implements HttpRoutes.Listener {
     }
 
     @Override
-    public void onAnswered(HttpMethod method, String pattern, int status, long nanos) {
+    public void onResponse(HttpMethod method, String pattern, int status, long nanos) {
         requests.computeIfAbsent(new Kind(method.name(), pattern, status), this::counter)
                 .increment();
         durations.computeIfAbsent(pattern, this::duration).record(Latencies.millis(nanos));
@@ -32,9 +32,10 @@ final class HttpMeters implements HttpRoutes.Listener {
 
     /// A rejected request has no known method or endpoint.
     @Override
-    public void onRefused(int status) {
+    public void onRejected(int status) {
         requests.computeIfAbsent(
-                        new Kind(HttpRoutes.NOWHERE, HttpRoutes.NOWHERE, status), this::counter)
+                        new Kind(HttpRoutes.UNKNOWN_ROUTE, HttpRoutes.UNKNOWN_ROUTE, status),
+                        this::counter)
                 .increment();
     }
 

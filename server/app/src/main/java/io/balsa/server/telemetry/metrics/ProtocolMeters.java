@@ -44,8 +44,8 @@ final class ProtocolMeters implements Observer {
         static Peer of(MeterRegistry registry, MemberId member) {
             var peer = Tags.of("peer", member.toString());
             return new Peer(
-                    answers(registry, peer.and("status", "success")),
-                    answers(registry, peer.and("status", "conflict")),
+                    responses(registry, peer.and("status", "success")),
+                    responses(registry, peer.and("status", "conflict")),
                     Latencies.of(
                             registry,
                             "raft_replication_latency_ms",
@@ -54,7 +54,7 @@ final class ProtocolMeters implements Observer {
                             peer));
         }
 
-        private static Counter answers(MeterRegistry registry, Tags tags) {
+        private static Counter responses(MeterRegistry registry, Tags tags) {
             return Counter.builder("raft_append_entries")
                     .description("AppendEntries responses from followers")
                     .tags(tags)

@@ -15,18 +15,18 @@ import java.util.concurrent.ScheduledExecutorService;
 ///
 /// Recent times are accurate to a few seconds. Older ones are coarser, so that memory is bounded.
 public final class RevisionTimes {
-    static final int MOMENTS_MAX = 1_024;
+    static final int SAMPLES_MAX = 1_024;
 
     private static final long INTERVAL_MILLIS = 5_000;
 
     /// In order.
-    private final List<Moment> moments = new ArrayList<>();
+    private final List<Sample> samples = new ArrayList<>();
 
     /// A sampled store revision, with times in Unix milliseconds.
     ///
     /// @param made the revision existed by this time
     /// @param latest it was still the latest revision at this time
-    private record Moment(long revision, long made, long latest) {}
+    private record Sample(long revision, long made, long latest) {}
 
     /// The interval in which a revision was created, in Unix milliseconds.
     ///
@@ -39,12 +39,15 @@ public final class RevisionTimes {
         var _ =
                 clock.scheduleAtFixedRate(
                         () -> {
-                            var asked = currentTimeMillis();
+                            var requestedAt = currentTimeMillis();
                             var _ =
                                     store.queryAsCluster(
                                                     KvStore::revision, Consistency.LINEARIZABLE)
                                             .thenAccept(revision ->
-                                                    add(revision, asked, currentTimeMillis()));
+                                                    add(
+                                                            revision,
+                                                            requestedAt,
+                                                            currentTimeMillis()));
                         },
                         0,
                         INTERVAL_MILLIS,
@@ -52,43 +55,43 @@ public final class RevisionTimes {
     }
 
     /// The store had this revision at some time between these two.
-    synchronized void add(long revision, long asked, long answered) {
-        var last = moments.isEmpty() ? null : moments.getLast();
+    synchronized void add(long revision, long requestedAt, long respondedAt) {
+        var last = samples.isEmpty() ? null : samples.getLast();
         if (last != null && last.revision >= revision) {
-            moments.set(moments.size() - 1, new Moment(last.revision, last.made, asked));
+            samples.set(samples.size() - 1, new Sample(last.revision, last.made, requestedAt));
             return;
         }
-        moments.add(new Moment(revision, answered, asked));
-        if (moments.size() > MOMENTS_MAX) {
-            forgetOne();
+        samples.add(new Sample(revision, respondedAt, requestedAt));
+        if (samples.size() > SAMPLES_MAX) {
+            dropOne();
         }
     }
 
     /// Drops the sample whose loss widens an interval the least, relative to its age. The first
     /// sample stays, because it marks where the records begin.
-    private void forgetOne() {
-        var now = moments.getLast().made;
+    private void dropOne() {
+        var now = samples.getLast().made;
         var chosen = 1;
         var least = Double.MAX_VALUE;
-        for (var at = 1; at < moments.size() - 1; at++) {
-            var span = moments.get(at + 1).made - moments.get(at - 1).latest;
-            var loss = span / (1.0 + now - moments.get(at).made);
+        for (var at = 1; at < samples.size() - 1; at++) {
+            var span = samples.get(at + 1).made - samples.get(at - 1).latest;
+            var loss = span / (1.0 + now - samples.get(at).made);
             if (loss < least) {
                 chosen = at;
                 least = loss;
             }
         }
-        moments.remove(chosen);
+        samples.remove(chosen);
     }
 
     /// The interval in which an existing revision was created.
     public synchronized Span of(long revision) {
         var after = 0L;
-        for (var moment : moments) {
-            if (moment.revision >= revision) {
-                return new Span(after, moment.made);
+        for (var sample : samples) {
+            if (sample.revision >= revision) {
+                return new Span(after, sample.made);
             }
-            after = moment.latest;
+            after = sample.latest;
         }
         return new Span(after, currentTimeMillis());
     }

@@ -121,7 +121,7 @@ public final class ServerMetrics implements AutoCloseable {
     /// Starts recording the last hour's metrics and the times of revisions.
     ///
     /// @param clock runs until the member stops
-    public void remember(ScheduledExecutorService clock) {
+    public void startRecording(ScheduledExecutorService clock) {
         recent.start(clock);
         revisionTimes.start(store.get(), clock);
     }
@@ -220,8 +220,8 @@ public final class ServerMetrics implements AutoCloseable {
                 .register(registry);
     }
 
-    private static double seconds(Optional<Instant> moment) {
-        return moment.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
+    private static double seconds(Optional<Instant> time) {
+        return time.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
     }
 
     /// Refreshes the values that only the apply thread can read. Never completes exceptionally.

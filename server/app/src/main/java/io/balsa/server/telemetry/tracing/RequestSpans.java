@@ -16,7 +16,7 @@ final class RequestSpans {
 
     private final Tracer tracer;
     private final Span received;
-    private volatile @Nullable Span answered;
+    private volatile @Nullable Span responded;
 
     private RequestSpans(Tracer tracer, Span received) {
         this.tracer = tracer;
@@ -45,16 +45,16 @@ final class RequestSpans {
     }
 
     /// The cluster has returned a result.
-    void onAnswer() {
-        answered = tracer.spanBuilder("answered").setParent(context()).startSpan();
+    void onResult() {
+        responded = tracer.spanBuilder("answered").setParent(context()).startSpan();
     }
 
     /// The response has been sent.
     ///
     /// @param failure a short reason if the request failed; null for success
     void end(@Nullable String failure) {
-        if (answered != null) {
-            answered.end();
+        if (responded != null) {
+            responded.end();
         }
         if (failure != null) {
             received.setStatus(StatusCode.ERROR, failure);

@@ -75,7 +75,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Traces requests over HTTP.
-    public HttpHandler following(HttpHandler handler) {
+    public HttpHandler traced(HttpHandler handler) {
         return new HttpSpans(tracer, handler);
     }
 

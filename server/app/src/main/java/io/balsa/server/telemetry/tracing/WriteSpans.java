@@ -40,7 +40,7 @@ record WriteSpans(Tracer tracer) implements WriteTracer {
                 span.setStatus(StatusCode.ERROR, failure.toString());
             }
             span.end();
-            request.onAnswer();
+            request.onResult();
         }
     }
 }

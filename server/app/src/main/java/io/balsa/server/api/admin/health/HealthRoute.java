@@ -48,7 +48,7 @@ final class HealthRoute implements HttpHandler {
         return problem()
                 .thenCombineAsync(
                         apply.problem(),
-                        (ofDisk, ofApply) -> form(ofDisk.or(() -> ofApply), isLocal, excluded),
+                        (ofDisk, ofApply) -> render(ofDisk.or(() -> ofApply), isLocal, excluded),
                         request.connection().eventLoop());
     }
 
@@ -66,7 +66,7 @@ final class HealthRoute implements HttpHandler {
         return isLocal || state.leader() != null ? "" : "RAFT NO LEADER";
     }
 
-    private HttpResponse form(Optional<String> problem, boolean isLocal, List<String> excluded) {
+    private HttpResponse render(Optional<String> problem, boolean isLocal, List<String> excluded) {
         var now = store.state();
         var reason = problem.orElseGet(() -> reason(isLocal, excluded));
         return Json.response(
@@ -79,7 +79,7 @@ final class HealthRoute implements HttpHandler {
                     if (now.disk() != DiskState.WRITABLE) {
                         body.put("disk", now.disk().name().toLowerCase(Locale.ROOT));
                     }
-                    problem.ifPresent(words -> body.put("error", words));
+                    problem.ifPresent(message -> body.put("error", message));
                 });
     }
 }

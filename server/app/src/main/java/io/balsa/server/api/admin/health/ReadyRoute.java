@@ -28,10 +28,10 @@ final class ReadyRoute implements HttpHandler {
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         var unready = request.parameter("status").isPresent() ? 503 : 200;
-        return readiness.probe().thenApply(report -> form(report, unready));
+        return readiness.probe().thenApply(report -> render(report, unready));
     }
 
-    private HttpResponse form(Readiness.Report report, int unready) {
+    private HttpResponse render(Readiness.Report report, int unready) {
         return Json.response(
                 report.isReady() ? 200 : unready,
                 body -> {

@@ -23,19 +23,19 @@ record FailoverRead(StoreRequests requests) implements HttpApi.Route {
         var key = fields.bytes("key");
         fields.finish();
         return requests.read(RangeQuery.of(KeyRange.of(key)), Consistency.LOCAL)
-                .map(answer -> form(answer.result()));
+                .map(reply -> render(reply.result()));
     }
 
-    private static HttpResponse form(KvResult result) {
-        var pairs = ((RangeResult) result).keyValues();
+    private static HttpResponse render(KvResult result) {
+        var keyValues = ((RangeResult) result).keyValues();
         return Json.response(
                 200,
                 body -> {
                     var ok = body.putObject("Ok");
-                    if (pairs.isEmpty()) {
+                    if (keyValues.isEmpty()) {
                         ok.putNull("value");
                     } else {
-                        Json.put(ok, "value", pairs.getFirst().value());
+                        Json.put(ok, "value", keyValues.getFirst().value());
                     }
                 });
     }

@@ -31,16 +31,16 @@ import java.util.List;
 /// `kv` contains the first textual key-values, up to a size limit, if the client may read all keys
 /// and the member has caught up since it started. `kv_truncated` says whether there are more.
 record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi.Route {
-    private static final int PAIRS_MAX = 1_000;
-    private static final int PAIR_BYTES_MAX = 1 << 20;
+    private static final int KEYS_MAX = 1_000;
+    private static final int BYTES_MAX = 1 << 20;
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
         return Request.of(call ->
                         store.queryAsCluster(
-                                kv -> first(kv, mayReadAll(kv, call) ? PAIRS_MAX : 0),
+                                kv -> first(kv, mayReadAll(kv, call) ? KEYS_MAX : 0),
                                 Consistency.LOCAL))
-                .map(this::form, range -> new StoreResult(EntryId.NONE, range).isSmall());
+                .map(this::render, range -> new StoreResult(EntryId.NONE, range).isSmall());
     }
 
     /// The route is public, so the pipeline has not waited for this member to catch up.
@@ -49,20 +49,20 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
                 && replica.authorization().checkRead(caller.principal(), KeyRange.ALL) == null;
     }
 
-    private static RangeResult first(KvStore store, int pairsMax) {
+    private static RangeResult first(KvStore store, int keysMax) {
         var first = new ArrayList<KeyValue>();
         var bytes = new long[1];
         store.scan(
                 KeyRange.ALL,
-                pair -> {
-                    bytes[0] += pair.bytes();
-                    return first.size() < pairsMax && bytes[0] <= PAIR_BYTES_MAX && first.add(pair);
+                keyValue -> {
+                    bytes[0] += keyValue.bytes();
+                    return first.size() < keysMax && bytes[0] <= BYTES_MAX && first.add(keyValue);
                 });
         var count = store.extent().keys();
         return new RangeResult(store.revision(), first, first.size() < count, count);
     }
 
-    private HttpResponse form(RangeResult range) {
+    private HttpResponse render(RangeResult range) {
         var state = store.state();
         return Json.response(
                 200,
@@ -95,11 +95,11 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
     }
 
     /// Adds the textual key-values, and returns whether that was all of them.
-    private static boolean describe(List<KeyValue> pairs, ObjectNode body) {
+    private static boolean describe(List<KeyValue> keyValues, ObjectNode body) {
         var isComplete = true;
-        for (var pair : pairs) {
-            if (pair.key().isText() && pair.value().isText()) {
-                body.put(pair.key().text(), pair.value().text());
+        for (var keyValue : keyValues) {
+            if (keyValue.key().isText() && keyValue.value().isText()) {
+                body.put(keyValue.key().text(), keyValue.value().text());
             } else {
                 isComplete = false;
             }

@@ -35,7 +35,7 @@ record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
         var once = once(fields);
         fields.finish();
         return requests.write(put, once == null ? null : new IdempotencyToken(once, false))
-                .map(answer -> form(answer.result()));
+                .map(reply -> render(reply.result()));
     }
 
     private static @Nullable SessionSerial once(JsonFields fields) throws BadRequest {
@@ -51,7 +51,7 @@ record FailoverWrite(StoreRequests requests) implements HttpApi.Route {
                 fields.number("seen_revision", 0));
     }
 
-    private static HttpResponse form(KvResult result) {
+    private static HttpResponse render(KvResult result) {
         var previous = ((PutResult) result).previous();
         return Json.response(
                 200,

@@ -43,11 +43,11 @@ record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
             members.put(self.id(), self.peerAddress().toString());
             return members;
         }
-        for (var pair : body) {
-            if (!body.isArray() || !pair.isArray() || pair.size() != 2) {
+        for (var entry : body) {
+            if (!body.isArray() || !entry.isArray() || entry.size() != 2) {
                 throw new BadRequest(FIRST_MEMBERS);
             }
-            members.put(MemberIds.of(pair.get(0)), address(pair.get(1)));
+            members.put(MemberIds.of(entry.get(0)), address(entry.get(1)));
         }
         return members;
     }

@@ -20,7 +20,7 @@ record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat 
         }
         return switch (failure.category()) {
             case NO_LEADER, NOT_LEADER -> forward(failure);
-            default -> named(word(failure.category()), failure);
+            default -> named(reasonName(failure.category()), failure);
         };
     }
 
@@ -35,22 +35,22 @@ record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat 
                 });
     }
 
-    private static HttpResponse named(String word, RequestFailure failure) {
+    private static HttpResponse named(String reasonName, RequestFailure failure) {
         return Json.response(
                 200,
                 body ->
                         body.putObject("Err")
-                                .putObject(word)
+                                .putObject(reasonName)
                                 .put("message", failure.getMessage())
                                 .put("may_have_happened", failure.mayHaveHappened()));
     }
 
     /// Turns `LEADER_LOST` into `LeaderLost`.
-    private static String word(FailureCategory category) {
-        var word = new StringBuilder();
+    private static String reasonName(FailureCategory category) {
+        var reasonName = new StringBuilder();
         for (var part : category.name().split("_", -1)) {
-            word.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
+            reasonName.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
         }
-        return word.toString();
+        return reasonName.toString();
     }
 }

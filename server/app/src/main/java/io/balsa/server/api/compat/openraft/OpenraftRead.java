@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
 
 /// Reads the key in the body: `"foo"`. A value that is not text is returned in Base64, in a field
 /// whose name ends with `_base64`.
-record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
+record OpenraftRead(StoreRequests requests, Consistency consistency, Form render)
         implements HttpApi.Route {
 
     /// The format of the value in the response.
@@ -31,32 +31,32 @@ record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
         /// `{"Ok":"bar"}`, or an empty text if there is no value.
         TEXT {
             @Override
-            void fill(ObjectNode body, @Nullable KeyValue pair) {
-                Json.put(body, "Ok", pair == null ? Bytes.EMPTY : pair.value());
+            void fill(ObjectNode body, @Nullable KeyValue keyValue) {
+                Json.put(body, "Ok", keyValue == null ? Bytes.EMPTY : keyValue.value());
             }
         },
         /// `{"Ok":{"value":{"value":"bar","version":7}}}`, or null if there is no value.
         VERSIONED {
             @Override
-            void fill(ObjectNode body, @Nullable KeyValue pair) {
+            void fill(ObjectNode body, @Nullable KeyValue keyValue) {
                 var ok = body.putObject("Ok");
-                if (pair == null) {
+                if (keyValue == null) {
                     ok.putNull("value");
                 } else {
                     var value = ok.putObject("value");
-                    Json.put(value, "value", pair.value());
-                    value.put("version", pair.modRevision());
+                    Json.put(value, "value", keyValue.value());
+                    value.put("version", keyValue.modRevision());
                 }
             }
         };
 
-        abstract void fill(ObjectNode body, @Nullable KeyValue pair);
+        abstract void fill(ObjectNode body, @Nullable KeyValue keyValue);
     }
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
         return requests.read(RangeQuery.of(KeyRange.of(key(request.body()))), consistency)
-                .map(found -> answer(found.result()));
+                .map(found -> response(found.result()));
     }
 
     private static Bytes key(ByteBuffer body) throws BadRequest {
@@ -67,9 +67,9 @@ record OpenraftRead(StoreRequests requests, Consistency consistency, Form form)
         return Json.bytes(key, "key");
     }
 
-    private HttpResponse answer(KvResult result) {
-        var pairs = ((RangeResult) result).keyValues();
+    private HttpResponse response(KvResult result) {
+        var keyValues = ((RangeResult) result).keyValues();
         return Json.response(
-                200, body -> form.fill(body, pairs.isEmpty() ? null : pairs.getFirst()));
+                200, body -> render.fill(body, keyValues.isEmpty() ? null : keyValues.getFirst()));
     }
 }

@@ -39,9 +39,8 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
         // The response echoes the value.
         return requests.write(wanted.command, null)
                 .map(
-                        answer -> form(answer, wanted.value),
-                        answer ->
-                                answer.isSmall() && wanted.value.length() <= SMALL_CHARACTERS_MAX);
+                        reply -> render(reply, wanted.value),
+                        reply -> reply.isSmall() && wanted.value.length() <= SMALL_CHARACTERS_MAX);
     }
 
     private static Wanted wanted(HttpRequest request) throws BadRequest {
@@ -70,13 +69,13 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
         return new Wanted(Operation.Txn.compareAndSet(List.of(expected), key, value), value.text());
     }
 
-    private HttpResponse form(StoreResult answer, String value) {
+    private HttpResponse render(StoreResult reply, String value) {
         return Json.response(
                 200,
                 body -> {
                     var ok = body.putObject("Ok");
-                    OpenraftJson.putEntry(ok, "log_id", answer.at(), requests.store().state());
-                    fill(ok.putObject("data"), answer.result(), value);
+                    OpenraftJson.putEntry(ok, "log_id", reply.at(), requests.store().state());
+                    fill(ok.putObject("data"), reply.result(), value);
                     ok.putNull("membership");
                 });
     }
