@@ -225,7 +225,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                     respond(context, request);
                 }
             }
-        } catch (HttpRefusal wrong) {
+        } catch (HttpRejection wrong) {
             reject(context, wrong.response());
         } finally {
             ReferenceCountUtil.release(message);

@@ -64,7 +64,7 @@ final class PartialHttpRequest {
             ClientPortLimits limits,
             ClientConnection client,
             ChannelHandlerContext context)
-            throws HttpRefusal {
+            throws HttpRejection {
         this.limits = limits;
         this.memory = client.memory();
         checkReadable(head);
@@ -74,10 +74,10 @@ final class PartialHttpRequest {
         try {
             this.target = HttpTarget.parse(head.uri());
         } catch (IllegalArgumentException wrong) {
-            throw new HttpRefusal(400, String.valueOf(wrong.getMessage()));
+            throw new HttpRejection(400, String.valueOf(wrong.getMessage()));
         }
         if (target.isAsterisk() && method != HttpMethod.OPTIONS) {
-            throw new HttpRefusal(400, "the request target * is valid only for OPTIONS");
+            throw new HttpRejection(400, "the request target * is valid only for OPTIONS");
         }
         this.headers = headers(head);
         var session = TlsPipeline.session(context.pipeline());
@@ -86,11 +86,11 @@ final class PartialHttpRequest {
         this.memoryReservation = memory.requests(owner).reservation();
         this.openCallReservation = memory.openCalls(owner).reservation();
         if (!memoryReservation.add(bytes(head))) {
-            throw new HttpRefusal(503, memory.requestsFull());
+            throw new HttpRejection(503, memory.requestsFull());
         }
         try {
             reserve(HttpUtil.getContentLength(head, 0L));
-        } catch (HttpRefusal rejection) {
+        } catch (HttpRejection rejection) {
             release();
             throw rejection;
         }
@@ -170,7 +170,7 @@ final class PartialHttpRequest {
     /// Adds the next part of the body.
     ///
     /// @throws HttpRejection if it violates HTTP or exceeds a limit
-    void add(HttpContent received) throws HttpRefusal {
+    void add(HttpContent received) throws HttpRejection {
         if (received.decoderResult().isFailure()) {
             throw malformed(received.decoderResult().cause());
         }
@@ -225,19 +225,19 @@ final class PartialHttpRequest {
     }
 
     /// Reserves memory for a body of this size.
-    private void reserve(long bytes) throws HttpRefusal {
+    private void reserve(long bytes) throws HttpRejection {
         checkBodyBytes(bytes);
         if (bytes > reservedBytes) {
             if (!memoryReservation.add(bytes - reservedBytes)) {
-                throw new HttpRefusal(503, memory.requestsFull());
+                throw new HttpRejection(503, memory.requestsFull());
             }
             reservedBytes = bytes;
         }
     }
 
-    private void checkBodyBytes(long bytes) throws HttpRefusal {
+    private void checkBodyBytes(long bytes) throws HttpRejection {
         if (bytes > limits.httpBodyBytesMax()) {
-            throw new HttpRefusal(
+            throw new HttpRejection(
                     413,
                     ("the body exceeds %d bytes: send less, or raise"
                                     + " limits.request_bytes_max, from which this limit is derived")
@@ -245,37 +245,37 @@ final class PartialHttpRequest {
         }
     }
 
-    private void checkReadable(io.netty.handler.codec.http.HttpRequest head) throws HttpRefusal {
+    private void checkReadable(io.netty.handler.codec.http.HttpRequest head) throws HttpRejection {
         var failure = head.decoderResult().cause();
         if (failure instanceof TooLongHttpLineException) {
-            throw new HttpRefusal(414, "the request line" + tooLong());
+            throw new HttpRejection(414, "the request line" + tooLong());
         } else if (failure instanceof TooLongHttpHeaderException) {
-            throw new HttpRefusal(431, "the headers (at most 100)" + tooLong());
+            throw new HttpRejection(431, "the headers (at most 100)" + tooLong());
         } else if (failure != null) {
             throw malformed(failure);
         }
     }
 
-    private static HttpRefusal malformed(Throwable why) {
-        return new HttpRefusal(400, "not an HTTP/1.1 request: " + why.getMessage());
+    private static HttpRejection malformed(Throwable why) {
+        return new HttpRejection(400, "not an HTTP/1.1 request: " + why.getMessage());
     }
 
     /// Rejects well-formed requests that need unsupported features.
     private static void checkSupported(io.netty.handler.codec.http.HttpRequest head)
-            throws HttpRefusal {
+            throws HttpRejection {
         if (head.protocolVersion().majorVersion() != 1) {
-            throw new HttpRefusal(
+            throw new HttpRejection(
                     505, "unsupported HTTP version: use HTTP/1.1, or HTTP/2 for gRPC");
         }
         for (var coding : head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING)) {
             if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {
-                throw new HttpRefusal(
+                throw new HttpRejection(
                         501, "unsupported transfer coding: only chunked is supported");
             }
         }
         for (var expected : head.headers().getAll(HttpHeaderNames.EXPECT)) {
             if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
-                throw new HttpRefusal(
+                throw new HttpRejection(
                         417, "unsupported expectation: only 100-continue is supported");
             }
         }
@@ -286,7 +286,7 @@ final class PartialHttpRequest {
                 .formatted(limits.httpHeadBytesMax());
     }
 
-    private static HttpRefusal unknown(io.netty.handler.codec.http.HttpRequest head) {
-        return new HttpRefusal(501, "unknown method " + head.method().name());
+    private static HttpRejection unknown(io.netty.handler.codec.http.HttpRequest head) {
+        return new HttpRejection(501, "unknown method " + head.method().name());
     }
 }

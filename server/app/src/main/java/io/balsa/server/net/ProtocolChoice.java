@@ -147,7 +147,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
                 in.skipBytes(in.readableBytes());
                 isRejected = true;
                 handler.rejected(tooManyConnections());
-                GrpcRefusal.send(context, tooManyMessage());
+                GrpcRejection.send(context, tooManyMessage());
                 return;
             }
             context.pipeline().addAfter(context.name(), null, plaintext.newHandler(grpc));

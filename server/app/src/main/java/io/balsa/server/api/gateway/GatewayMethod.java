@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 ///
 /// @param emptyRequest a request without any field
 record GatewayMethod<Q, A>(
-        ServerMethodDefinition<Q, A> definition, Message emptyRequest, AnswerWriter<A> writer) {
+        ServerMethodDefinition<Q, A> definition, Message emptyRequest, ResponseWriter<A> writer) {
 
     /// Headers with this prefix become gRPC metadata, without the prefix.
     private static final String METADATA = "grpc-metadata-";
@@ -47,7 +47,7 @@ record GatewayMethod<Q, A>(
         if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
             var empty =
                     DynamicMessage.getDefaultInstance(schema.getMethodDescriptor().getInputType());
-            return new GatewayMethod<>(definition, empty, AnswerWriter.of(method));
+            return new GatewayMethod<>(definition, empty, ResponseWriter.of(method));
         }
         throw new IllegalArgumentException("no JSON mapping for " + method.getFullMethodName());
     }

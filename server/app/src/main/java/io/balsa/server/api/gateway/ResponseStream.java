@@ -50,7 +50,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Completes once the response head has been written.
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
-    private final AnswerWriter<A> writer;
+    private final ResponseWriter<A> writer;
     private final CallerContext caller;
     private final HttpConnection connection;
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -63,7 +63,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// Used by these steps only.
     private boolean isDone;
 
-    ResponseStream(AnswerWriter<A> writer, CallerContext caller, HttpConnection connection) {
+    ResponseStream(ResponseWriter<A> writer, CallerContext caller, HttpConnection connection) {
         this.connection = connection;
         this.caller = caller;
         this.writer = writer;

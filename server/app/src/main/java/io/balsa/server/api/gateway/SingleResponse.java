@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 /// The HTTP response to a unary call.
 final class SingleResponse<A> implements InProcessCall.Client<A> {
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-    private final AnswerWriter<A> writer;
+    private final ResponseWriter<A> writer;
     private final CallerContext caller;
     private volatile @Nullable A received;
 
-    SingleResponse(AnswerWriter<A> writer, CallerContext caller) {
+    SingleResponse(ResponseWriter<A> writer, CallerContext caller) {
         this.caller = caller;
         this.writer = writer;
     }

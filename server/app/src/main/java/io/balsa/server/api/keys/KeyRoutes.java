@@ -27,6 +27,6 @@ public final class KeyRoutes {
                 .on(POST, "/storage/sizes", new KeySizes(requests.store()))
                 .on(POST, "/storage/search", new KeySearch(requests.store()))
                 .on(GET, "/leases", new LeaseList(leases))
-                .on(POST, "/storage/times", new TimesOfRevisions(times));
+                .on(POST, "/storage/times", new RevisionTimesRoute(times));
     }
 }

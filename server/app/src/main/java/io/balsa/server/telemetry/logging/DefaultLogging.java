@@ -15,7 +15,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 /// This is not a top-level `logback.xml`, because that would override the configuration of a Spring
 /// Boot application. Logback calls this class before it searches for a configuration file, so this
 /// class runs that search first.
-public final class UsualLogging extends ContextAwareBase implements Configurator {
+public final class DefaultLogging extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {
         var own = new DefaultJoranConfigurator();

@@ -4,12 +4,12 @@ import io.balsa.server.net.http.HttpResponse;
 
 /// A request rejected before any handler sees it. The connection is closed, because the bytes that
 /// follow cannot be trusted.
-final class HttpRefusal extends Exception {
+final class HttpRejection extends Exception {
     private static final long serialVersionUID = 1;
 
     private final int status;
 
-    HttpRefusal(int status, String why) {
+    HttpRejection(int status, String why) {
         super(why, null, false, false);
         this.status = status;
     }

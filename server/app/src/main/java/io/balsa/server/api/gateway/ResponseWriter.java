@@ -20,16 +20,16 @@ import java.util.concurrent.CompletableFuture;
 /// files, and default values are omitted.
 ///
 /// @param type the response type
-record AnswerWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
+record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     private static final int SMALL_BYTES_MAX = 16 << 10;
 
     private static final JsonFormat.Printer JSON =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     /// @throws IllegalArgumentException if the responses are not protobuf messages
-    static <A> AnswerWriter<A> of(MethodDescriptor<?, A> method) {
+    static <A> ResponseWriter<A> of(MethodDescriptor<?, A> method) {
         if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
-            return new AnswerWriter<>(method, schema.getMethodDescriptor().getOutputType());
+            return new ResponseWriter<>(method, schema.getMethodDescriptor().getOutputType());
         }
         throw new IllegalArgumentException("no JSON mapping for " + method.getFullMethodName());
     }

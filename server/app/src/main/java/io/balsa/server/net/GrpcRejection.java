@@ -13,11 +13,11 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 /// Closes a connection before gRPC sees it, in a way that lets the client read the reason. It sends
 /// a `GOAWAY` that gRPC clients report as `RESOURCE_EXHAUSTED`. The frame claims to have seen all
 /// streams, because clients would retry unseen ones immediately.
-final class GrpcRefusal {
+final class GrpcRejection {
     /// How long the client has to read the reason.
     private static final long LINGER_SECONDS = 1;
 
-    private GrpcRefusal() {}
+    private GrpcRejection() {}
 
     static void send(ChannelHandlerContext context, String why) {
         var reason = why.getBytes(UTF_8);

@@ -15,7 +15,7 @@ import java.util.List;
 /// `POST /storage/times` with `{"revisions":[3]}`: the approximate time of each revision, as
 /// recorded by this member. The response has the form
 /// `{"times":[{"after_unix_ms":…,"until_unix_ms":…}]}`.
-record TimesOfRevisions(RevisionTimes times) implements HttpApi.Route {
+record RevisionTimesRoute(RevisionTimes times) implements HttpApi.Route {
     private static final int REVISIONS_MAX = 1_000;
 
     @Override
