@@ -105,7 +105,7 @@ step 'Copy what etcd writes, stop in the middle, and go on'
 migrate >"$folder/first.txt" 2>&1 &
 copying=$!
 others+=("$copying")
-await 'Balsa has everything' grep -q 'has everything' "$folder/first.txt"
+await 'Balsa has caught up' grep -q 'has caught up' "$folder/first.txt"
 write_many
 kill "$copying"
 wait "$copying" || true
@@ -113,7 +113,7 @@ migrate --switch | tee "$folder/second.txt"
 wait "$writer" || true
 
 step 'Compare'
-if ctl "$etcd_url" put late x >/dev/null; then wrong 'etcd takes puts'; else ok 'etcd refuses puts'; fi
+if ctl "$etcd_url" put late x >/dev/null; then wrong 'etcd takes puts'; else ok 'etcd now rejects puts'; fi
 last=$(cat "$folder/last")
 if [ "$(ctl "$(client 2)" get "counter/$((last % 7))" --print-value-only)" = "$last" ]; then
   ok "the last answered put is there, number $last"

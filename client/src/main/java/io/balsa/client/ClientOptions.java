@@ -90,7 +90,7 @@ public record ClientOptions(
                 attempt -> {});
     }
 
-    /// A copy with another timeout.
+    /// A copy with a different timeout per call.
     public ClientOptions withTimeout(Duration timeout) {
         return new ClientOptions(
                 endpoints,

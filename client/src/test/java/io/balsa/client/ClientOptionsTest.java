@@ -16,15 +16,16 @@ import java.util.SplittableRandom;
 class ClientOptionsTest {
     @Test
     void sayWhatMakesNoSense() {
-        assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: 1 to 64 make sense");
+        assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: expected 1 to 64");
         assertThatThrownBy(() -> ClientOptions.of("h:1").withTimeout(Duration.ZERO))
                 .hasMessageContaining("must be positive");
         assertThatThrownBy(() -> new ClientLimits(1, 257, 1))
-                .hasMessage("257 unanswered writes: the store remembers the answers of 256");
+                .hasMessage(
+                        "257 pending writes: the store caches at most 256 responses per session");
         assertThatThrownBy(() -> new RetryBackoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
-                .hasMessageContaining("must be positive, and not above the other");
+                .hasMessageContaining("must be positive and not above the maximum");
         assertThatThrownBy(() -> RangeQuery.of(KeyRange.ALL).limit(-1))
-                .hasMessage("a limit of -1: 0 stands for none");
+                .hasMessage("invalid limit -1: use 0 for no limit");
     }
 
     @Test

@@ -25,6 +25,6 @@ class EndpointTest {
     @Test
     void saysThatThereIsNoTls() {
         assertThatThrownBy(() -> Endpoint.parse("https://h:1"))
-                .hasMessageContaining("leave out https://");
+                .hasMessageContaining("omit https://");
     }
 }

@@ -174,7 +174,7 @@ class RetryTest {
         assertThat(waiting).isNotDone();
         assertThatThrownBy(read::join)
                 .hasRootCauseMessage(
-                        "1 calls are in progress, the most that this client allows: wait for some");
+                        "too many calls in flight (client limit: 1): wait for some to complete");
     }
 
     @Test
@@ -191,8 +191,8 @@ class RetryTest {
 
         assertThatThrownBy(keys.put(KEY, KEY)::join)
                 .hasRootCauseMessage(
-                        "256 writes followed the oldest one without an answer, "
-                                + "which is the limit: wait for it");
+                        "too many writes since the oldest pending one (limit: 256): wait for it"
+                                + " to complete");
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
     }
 

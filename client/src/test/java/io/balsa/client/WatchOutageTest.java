@@ -67,7 +67,7 @@ class WatchOutageTest {
         assertThat(machine.lines)
                 .allMatch(line -> line.contains(endpoint))
                 .anyMatch(line -> line.startsWith("WARNING"))
-                .contains("INFO a member answers again: " + endpoint);
+                .contains("INFO member has recovered: " + endpoint);
     }
 
     @Test

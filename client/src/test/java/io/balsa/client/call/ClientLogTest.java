@@ -39,9 +39,7 @@ class ClientLogTest {
         failFor(9, FailureReason.UNREACHABLE);
         failFor(20, FailureReason.NOT_LEADER);
 
-        assertThat(runtime.lines)
-                .hasSize(47)
-                .containsOnly("DEBUG an attempt failed: one:2379: why");
+        assertThat(runtime.lines).hasSize(47).containsOnly("DEBUG attempt failed: one:2379: why");
     }
 
     @Test
@@ -53,9 +51,9 @@ class ClientLogTest {
         assertThat(runtime.lines)
                 .filteredOn(line -> !line.startsWith("DEBUG"))
                 .containsExactly(
-                        "WARNING a member has failed for 10 s: one:2379: why",
-                        "WARNING a member has failed for 70 s: one:2379: why",
-                        "INFO a member answers again: one:2379");
+                        "WARNING member has been failing for 10 s: one:2379: why",
+                        "WARNING member has been failing for 70 s: one:2379: why",
+                        "INFO member has recovered: one:2379");
     }
 
     @Test
@@ -63,7 +61,7 @@ class ClientLogTest {
         log.onLeaseLost(new CallFailure(FailureReason.TIMED_OUT, "first", false));
         log.onLeaseLost(new CallFailure(FailureReason.TIMED_OUT, "second", false));
 
-        assertThat(runtime.lines).containsExactly("WARNING a lease is lost: first");
+        assertThat(runtime.lines).containsExactly("WARNING lease lost: first");
     }
 
     private static final class Recording implements ClientRuntime {

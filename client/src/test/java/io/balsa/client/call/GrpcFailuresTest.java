@@ -54,7 +54,7 @@ class GrpcFailuresTest {
                         .withCause(new IllegalStateException(words));
 
         assertThat(GrpcFailures.of(odd.asRuntimeException(), MEMBER, true))
-                .hasMessage(MEMBER + ": it does not answer without TLS: does it need TLS?");
+                .hasMessage(MEMBER + ": no HTTP/2 response in plaintext: does it require TLS?");
     }
 
     @Test
@@ -76,7 +76,7 @@ class GrpcFailuresTest {
                         .asRuntimeException();
 
         assertThat(GrpcFailures.of(refused, MEMBER, false))
-                .hasMessageContaining("ClientLimits.responseBytesMax: ask for less")
+                .hasMessageContaining("ClientLimits.responseBytesMax: request fewer keys")
                 .extracting(CallFailure::reason)
                 .isEqualTo(FailureReason.TOO_LARGE);
     }

@@ -44,7 +44,7 @@ class FencedTableTest {
         try (var connection = open()) {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> table.check(connection, "orders", 5))
-                    .hasMessageContaining("no auto-commit");
+                    .hasMessageContaining("disable auto-commit");
         }
         assertThatThrownBy(() -> new FencedTable("a; DROP TABLE b"))
                 .isInstanceOf(IllegalArgumentException.class);

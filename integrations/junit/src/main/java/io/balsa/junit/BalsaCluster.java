@@ -93,7 +93,7 @@ public final class BalsaCluster
         there.forEach(member -> member.separateFrom(here));
     }
 
-    /// Undoes [#partition].
+    /// Heals a [#partition].
     public void reconnect() {
         members.forEach(member -> member.separateFrom(List.of()));
     }

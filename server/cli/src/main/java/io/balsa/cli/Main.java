@@ -59,7 +59,7 @@ import java.util.Map;
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
+            "0:success",
             "1:failed: not found, rejected, or a member failed",
             "2:invalid command line or configuration",
             "3:no member could be reached",

@@ -65,19 +65,19 @@ class MainTest {
                     """
                     get a --consistency strong    | but was 'strong'
                     get a --timeout 0ms           | --timeout must be at least 1ms
-                    range --prefix a --from b     | leave --from and --to out
-                    range --from b --to a         | no key is from 'b' on and before 'a'
+                    range --prefix a --from b     | cannot be combined with --from or --to
+                    range --from b --to a         | --from 'b' is not before --to 'a'
                     cas a b                       | --if-absent
                     cas a b --if-absent --if-version 1 | mutually exclusive
-                    cas a --if-absent             | name a VALUE
-                    cas a b --delete --if-absent  | or say --delete
+                    cas a --if-absent             | specify either a VALUE
+                    cas a b --delete --if-absent  | or --delete
                     cluster                       | Missing required subcommand
                     cluster init                  | name it with --endpoints
                     cluster add-learner 2         | '2' is not a member such as
                     cluster promote               | Missing required parameter
                     cluster remove one            | 'one' is not a long
                     cluster watch --changes 0     | --changes must be at least 1
-                    txn --if-value a b            | say what to change
+                    txn --if-value a b            | no operation given
                     txn --if-revision a b --delete a | then a number, not 'b'
                     role revoke-permission --from-key r | --from-key takes one KEY
                     cas a b --if-version 0        | --if-version must be at least 1

@@ -113,9 +113,9 @@ final class LearnerCatchUpWait {
                                 .formatted(id, within.toSeconds(), situation))
                 .remedy(
                         """
-                        It goes on by itself, unless its log says why it refuses: it has to know
-                        whom it joins (cluster.join, cluster.peers).
-                        'balsa cluster status' shows how far it is.\
+                        It keeps catching up in the background. If it makes no progress, check its
+                        log and its settings cluster.join and cluster.peers.
+                        'balsa cluster status' shows its progress.\
                         """);
     }
 }

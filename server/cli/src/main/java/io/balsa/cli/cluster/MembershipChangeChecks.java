@@ -119,8 +119,8 @@ final class MembershipChangeChecks {
         return CommandLineFailure.notNow("no leader: " + clusterStatus.words())
                 .remedy(
                         """
-                        More than half of the voters must be up and reach each other.
-                        'balsa cluster status' shows who is there.\
+                        A majority of the voters must be up and able to reach each other.
+                        Check the members with 'balsa cluster status'.\
                         """);
     }
 

@@ -26,7 +26,7 @@ final class MembershipFormatter {
             case ROLE_CANDIDATE -> "Candidate";
             case ROLE_LEADER -> "Leader";
             case ROLE_LEARNER -> "Learner";
-            case ROLE_NOT_A_MEMBER -> "Stranger";
+            case ROLE_NOT_A_MEMBER -> "NotAMember";
             case ROLE_REMOVED -> "Removed";
             case ROLE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
         };
@@ -53,7 +53,7 @@ final class MembershipFormatter {
     ///
     /// @param leader the leader whose status this is; 0 if unknown
     static String members(Membership membership, long leader) {
-        var table = new Table("member", "part", "address", "matched", "heard", "state");
+        var table = new Table("member", "type", "address", "matched", "last contact", "state");
         for (var member : membership.getMembersList()) {
             var id = member.getAddress().getId();
             var seen = member.hasFollower();
@@ -63,7 +63,7 @@ final class MembershipFormatter {
                     member.getAddress().getPeerAddress(),
                     seen ? Long.toString(member.getFollower().getMatchedIndex()) : "-",
                     seen ? heard(member.getFollower()) : "-",
-                    seen ? phase(member.getFollower()) : id == leader ? "leads" : "-");
+                    seen ? phase(member.getFollower()) : id == leader ? "leader" : "-");
         }
         return table.text();
     }
@@ -112,7 +112,7 @@ final class MembershipFormatter {
                 object.put("matched_index", follower.getMatchedIndex());
                 object.put("state", phase(follower));
                 if (follower.hasLastContactMsAgo()) {
-                    object.put("last_contact_ms", follower.getLastContactMsAgo());
+                    object.put("last_contact_ms_ago", follower.getLastContactMsAgo());
                 }
             }
         }

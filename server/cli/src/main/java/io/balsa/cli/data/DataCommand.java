@@ -174,7 +174,7 @@ public final class DataCommand {
             "%,d".formatted(file.entries()),
             "" + file.firstIndex(),
             "" + file.lastIndex(),
-            file.corruption().isEmpty() ? "sound" : "damaged"
+            file.corruption().isEmpty() ? "intact" : "corrupt"
         };
     }
 

@@ -143,7 +143,7 @@ final class Demo {
           etcdctl --endpoints %4$s get --prefix ""
 
           kill -9 %5$-12d   # the leader, member %6$d: another one takes over
-          kill -STOP %5$-9d   # or let it sleep, and wake it with kill -CONT %5$d
+          kill -STOP %5$-9d   # or pause it, and resume it with kill -CONT %5$d
 
         Ctrl-C stops all members.
         """

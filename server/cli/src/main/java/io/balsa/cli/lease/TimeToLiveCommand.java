@@ -49,8 +49,7 @@ final class TimeToLiveCommand implements Callable<Integer> {
                     group.leases("reading", leases -> leases.status(id, areKeysWanted))
                             .orElseThrow(() ->
                                     CommandLineFailure.notFound(
-                                            ("lease %s not found: it has expired, was revoked, or never"
-                                                            + " existed")
+                                            "lease %s not found: expired or revoked"
                                                     .formatted(LeaseIdConverter.text(id))));
             command.getOut().print(text(lease));
             command.getOut().flush();

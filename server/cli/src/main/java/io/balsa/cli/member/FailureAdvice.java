@@ -77,8 +77,8 @@ public final class FailureAdvice {
 
     private static String foundOrJoin(Endpoint stranger) {
         return """
-        'balsa cluster init --endpoints %s' founds a group with it.
-        'balsa cluster add-learner' brings it into one that is there.\
+        'balsa cluster init --endpoints %s' bootstraps a cluster on it.
+        'balsa cluster add-learner' adds it to an existing cluster.\
         """
                 .formatted(stranger);
     }

@@ -47,8 +47,8 @@ final class RevisionWriter {
         var got = changes.size() <= OPERATIONS_MAX ? inTransaction(changes) : many(changes);
         if (got != wanted) {
             throw CommandLineFailure.failed(
-                    ("revision %d of etcd became revision %d: another client has"
-                                    + " written to the new cluster. Start over from a new snapshot, and"
+                    ("revision %d of etcd became revision %d: another client has written"
+                                    + " to the new cluster. Start over from a new snapshot, and"
                                     + " keep clients away until the migration is complete")
                             .formatted(wanted, got));
         }

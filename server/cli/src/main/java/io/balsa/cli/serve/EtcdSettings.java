@@ -121,8 +121,8 @@ final class EtcdSettings {
                 && !Files.exists(folder)) {
             throw CommandLineFailure.usage(
                     """
-                    a new member of a cluster that exists needs the id that 'etcdctl member add' \
-                    answered. Start it with: balsa serve --node-id ID --set cluster.join=true\
+                    a new member of an existing cluster needs the id that 'etcdctl member add' \
+                    returned. Start it with: balsa serve --node-id ID --set cluster.join=true\
                     """);
         }
         var id = names.indexOf(name) + 1;

@@ -33,7 +33,7 @@ class ClusterCommandsTest {
         var first = TestCluster.endpoint(servers.getFirst());
 
         assertThat(ok("cluster init -e " + first).out())
-                .startsWith("MEMBER  PART   ADDRESS")
+                .startsWith("MEMBER  TYPE   ADDRESS")
                 .contains("1       voter  " + servers.getFirst().peerAddress());
         assertThat(
                         ok("cluster add-learner 2=%s -e %s".formatted(peer(servers.get(1)), first))
@@ -46,7 +46,8 @@ class ClusterCommandsTest {
                         "cluster add-learner 3=%s --promote -o json -e %s"
                                 .formatted(peer(servers.get(2)), all));
         assertThat(Json.parse(third.out()).at("/members/2/voter").asBoolean()).isTrue();
-        assertThat(ok("cluster transfer 2 -e " + all).out()).startsWith("member 2 leads, term ");
+        assertThat(ok("cluster transfer 2 -e " + all).out())
+                .startsWith("member 2 is the leader, term ");
         assertThat(TestCluster.leader(servers)).isSameAs(servers.get(1));
         var removed = Json.parse(ok("cluster remove 3 -o json -e " + all).out());
         assertThat(removed.get("members")).hasSize(2);
@@ -97,7 +98,7 @@ class ClusterCommandsTest {
                                                             PATIENCE.toSeconds(),
                                                             first,
                                                             others)),
-                                    "belongs to no group",
+                                    "does not belong to a cluster",
                                     "balsa cluster init --endpoints 127.0.0.1:");
                         }
                     }
@@ -119,7 +120,7 @@ class ClusterCommandsTest {
     void refusesWhatTheGroupRefusesAndSaysWhatToDo() throws Exception {
         var one = TestCluster.endpoint(group.alone());
 
-        failed(run("cluster init -e " + one), "belongs to", "shows its group");
+        failed(run("cluster init -e " + one), "belongs to", "shows its cluster");
         failed(run("cluster promote 9 -e " + one), "9", "lists the members");
         failed(run("cluster remove 9 -e " + one), "no member 9", "lists the members");
         failed(run("cluster remove 1 -e " + one), "voter");
@@ -138,11 +139,13 @@ class ClusterCommandsTest {
         var asked = TestCluster.endpoints(List.of(leader, others.getLast()));
 
         TestCluster.await(() -> servers.stream().anyMatch(server -> hasLost(server, down)));
-        failed(run("cluster transfer %d -e %s".formatted(down, asked)), "not heard of member");
+        failed(
+                run("cluster transfer %d -e %s".formatted(down, asked)),
+                "no recent contact with member");
         failed(
                 run("cluster remove %d -e %s".formatted(up, asked)),
                 "2 voters",
-                "only 1 can be heard",
+                "only 1 can be reached",
                 "--force");
     }
 
@@ -164,9 +167,9 @@ class ClusterCommandsTest {
 
         assertThat(outcome.exitCode()).isEqualTo(4);
         assertThat(outcome.err())
-                .contains("has not caught up", "does not answer", nobody, "goes on by itself");
+                .contains("has not caught up", "is not responding", nobody, "keeps catching up");
         failed(run("cluster transfer 2 -e " + one), "is a learner", "'balsa cluster promote 2'");
-        failed(run("cluster promote 2 -e " + one), "not heard of member 2", "Start it");
+        failed(run("cluster promote 2 -e " + one), "no recent contact with member 2", "Start it");
         assertThat(ok("cluster remove 2 -e " + one).out()).doesNotContain("learner");
         assertThat(ok("cluster add-learner 3=%s --no-wait -e %s".formatted(nobody, one)).out())
                 .contains("learner");
@@ -187,7 +190,8 @@ class ClusterCommandsTest {
             var outcome = runUntilHeard("cluster %s -e %s".formatted(change, last));
 
             assertThat(outcome.exitCode()).isEqualTo(4);
-            assertThat(outcome.err()).contains(last, "'balsa cluster status' shows who is there");
+            assertThat(outcome.err())
+                    .contains(last, "Check the members with 'balsa cluster status'");
         }
     }
 

@@ -23,8 +23,8 @@ class StatusCommandTest {
         assertThat(outcome.err())
                 .isEqualTo(
                         """
-                        balsa: %s does not answer: connection refused
-                        Is it running, and is that its port for clients?
+                        balsa: %s is unreachable: connection refused
+                        Is it running, and is that its client port?
                         """
                                 .formatted(down));
         assertThat(outcome.out().lines().map(line -> String.join("|", line.split(" {2,}", -1))))
@@ -32,7 +32,7 @@ class StatusCommandTest {
                 .anyMatch(line -> line.matches(up + "\\|1\\|Leader\\|1(\\|\\d+){4}\\|(yes|no)"))
                 .contains(down + "|-|connection refused|-|-|-|-|-|-")
                 .contains("Members as the leader sees them:")
-                .anyMatch(line -> line.matches("1\\|voter\\|127.0.0.1:\\d+\\|-\\|-\\|leads"));
+                .anyMatch(line -> line.matches("1\\|voter\\|127.0.0.1:\\d+\\|-\\|-\\|leader"));
     }
 
     @Test

@@ -87,10 +87,10 @@ class DataCommandTest {
     void showsWhatIsInSoundData() {
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).as(verified.err()).isEqualTo(ExitCode.OK);
-        assertThat(verified.out()).contains("0000000001.log").endsWith("The data is sound.\n");
+        assertThat(verified.out()).contains("0000000001.log").endsWith("The data is intact.\n");
 
         var log = CliRunner.run("data", "log", data).out();
-        assertThat(log).contains("a new leader").contains("\"color\"").contains("\"blue\"");
+        assertThat(log).contains("no-op (new leader)").contains("\"color\"").contains("\"blue\"");
         assertThat(CliRunner.run("log", "inspect", data).out()).isEqualTo(log);
         assertThat(CliRunner.run("data", "log", data, "--from", "2", "--limit", "1").out().lines())
                 .singleElement()
@@ -105,14 +105,14 @@ class DataCommandTest {
 
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(verified.out()).contains("damaged: 0000000001.log, offset 512: ");
-        assertThat(verified.err()).contains("it gets the data from them");
+        assertThat(verified.out()).contains("corrupt:  0000000001.log, offset 512: ");
+        assertThat(verified.err()).contains("it recovers the data from them");
 
         assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
         assertThat(Path.of(data, "log", "0000000001.log.damaged")).exists();
         var repaired = CliRunner.run("data", "verify", data);
         assertThat(repaired.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(repaired.out()).contains("sound, but not complete");
+        assertThat(repaired.out()).contains("intact but incomplete");
     }
 
     @Test
@@ -129,11 +129,11 @@ class DataCommandTest {
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.out())
                 .contains(
-                        "damaged: 0000000001.log, offset 512: ",
-                        "damaged: " + files.get(0).getFileName() + ": block 0 ",
-                        "damaged: " + files.get(0).getFileName() + ": block 2 ",
-                        "damaged: " + files.get(1).getFileName(),
-                        "sound: " + files.get(2).getFileName(),
+                        "corrupt:  0000000001.log, offset 512: ",
+                        "corrupt:  " + files.get(0).getFileName() + ": block 0 ",
+                        "corrupt:  " + files.get(0).getFileName() + ": block 2 ",
+                        "corrupt:  " + files.get(1).getFileName(),
+                        "intact:  " + files.get(2).getFileName(),
                         files.get(4).getFileName() + ": the snapshot that this delta follows");
     }
 
@@ -172,13 +172,13 @@ class DataCommandTest {
 
         assertThat(CliRunner.run("data", "verify", data).out())
                 .startsWith("the log is in RocksDB\n")
-                .endsWith("The data is sound.\n");
+                .endsWith("The data is intact.\n");
         assertThat(CliRunner.run("data", "log", data).out()).contains("\"color\"");
 
         Files.writeString(Path.of(data, "log-rocksdb", "database", "CURRENT"), "damaged");
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(verified.err()).contains("damaged: the RocksDB log: CURRENT");
+        assertThat(verified.err()).contains("corrupt:  the RocksDB log: CURRENT");
         assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
         assertThat(CliRunner.run("data", "verify", data).exitCode()).isEqualTo(ExitCode.OK);
     }
@@ -234,7 +234,7 @@ class DataCommandTest {
         FileDisk.deleteDirectory(Path.of(data, "log"));
 
         assertThat(CliRunner.run("data", "verify", data).out())
-                .endsWith("the others send what it lacks.\n");
+                .endsWith("it gets the rest from its peers.\n");
     }
 
     @Test

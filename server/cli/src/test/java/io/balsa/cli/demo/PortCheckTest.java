@@ -24,7 +24,7 @@ class PortCheckTest {
     @Test
     void aPortServesOnePurpose() {
         assertThatThrownBy(() -> PortCheck.requireFree(List.of(7), List.of(7)))
-                .hasMessage("--client-ports and --peer-ports name a port twice");
+                .hasMessage("--client-ports and --peer-ports list a port twice");
     }
 
     @Test

@@ -24,7 +24,7 @@ class StatusChangesTest {
     @Test
     void tellsWhoLeads() {
         assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2))))
-                .containsExactly("member 1 leads term 2");
+                .containsExactly("member 1 is the leader in term 2");
         assertThat(statusChanges.isLed()).isTrue();
         assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2)))).isEmpty();
     }
@@ -34,17 +34,18 @@ class StatusChangesTest {
         statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2)));
 
         assertThat(statusChanges.since(Map.of(1, DOWN, 2, follower(2, 2))))
-                .containsExactly("member 1 does not answer: connection refused", "nobody leads");
+                .containsExactly(
+                        "member 1 is unreachable: connection refused", "there is no leader");
         assertThat(statusChanges.since(Map.of(1, DOWN, 2, leader(2, 3))))
-                .containsExactly("member 2 leads term 3");
+                .containsExactly("member 2 is the leader in term 3");
         assertThat(statusChanges.since(Map.of(1, follower(1, 3), 2, leader(2, 3))))
-                .containsExactly("member 1 answers again");
+                .containsExactly("member 1 is reachable again");
     }
 
     @Test
     void aLeaderOfAnEarlierTermDoesNotCount() {
         assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, leader(2, 3))))
-                .isEqualTo(List.of("member 2 leads term 3"));
+                .isEqualTo(List.of("member 2 is the leader in term 3"));
     }
 
     private static Report leader(long id, long term) {

@@ -54,11 +54,11 @@ class KeyCommandsTest {
     @Test
     void aMissingKeyEndsWithOne() {
         assertThat(run("get", "nothing"))
-                .isEqualTo(new Outcome(1, "", "balsa: 'nothing' is not there\n"));
+                .isEqualTo(new Outcome(1, "", "balsa: key 'nothing' not found\n"));
         assertThat(run("del", "nothing"))
-                .isEqualTo(new Outcome(1, "deleted 0 keys\n", "balsa: 'nothing' is not there\n"));
+                .isEqualTo(new Outcome(1, "deleted 0 keys\n", "balsa: key 'nothing' not found\n"));
         assertThat(run("range", "--prefix", "nothing"))
-                .isEqualTo(new Outcome(1, "", "balsa: no key is in that range\n"));
+                .isEqualTo(new Outcome(1, "", "balsa: no keys in that range\n"));
     }
 
     @Test
@@ -99,7 +99,7 @@ class KeyCommandsTest {
         var compacted = run("get", "k", "--revision", "2");
         assertThat(compacted.exitCode()).isOne();
         assertThat(compacted.err())
-                .contains("mvcc: required revision has been compacted\n'balsa get' shows what");
+                .contains("mvcc: required revision has been compacted\n'balsa get' shows the");
         assertThat(run("history", "other").exitCode()).isOne();
     }
 
@@ -137,7 +137,7 @@ class KeyCommandsTest {
         assertThat(run("get", "k").out()).isEqualTo("three\n");
         assertThat(run("cas", "k", "--delete", "--if-version", "3").exitCode()).isZero();
         assertThat(run("cas", "k", "x", "--if-version", "3"))
-                .isEqualTo(new Outcome(1, "", "balsa: not written: 'k' is not there\n"));
+                .isEqualTo(new Outcome(1, "", "balsa: not written: key 'k' not found\n"));
     }
 
     @Test
@@ -262,8 +262,8 @@ class KeyCommandsTest {
             assertThat(outcome.exitCode()).isEqualTo(3);
             assertThat(outcome.out()).isEmpty();
             assertThat(outcome.err())
-                    .startsWith("balsa: no member answered. " + nobody)
-                    .contains("refused", "'balsa demo' starts three");
+                    .startsWith("balsa: no member responded. " + nobody)
+                    .contains("refused", "Start three with 'balsa demo'");
         }
     }
 
@@ -275,7 +275,7 @@ class KeyCommandsTest {
             var outcome = CliRunner.run("get", "k", "-e", where, "--timeout", "200ms");
 
             assertThat(outcome.exitCode()).isEqualTo(3);
-            assertThat(outcome.err()).contains(where + ": no answer in time");
+            assertThat(outcome.err()).contains(where + ": timed out");
         }
     }
 
@@ -295,8 +295,9 @@ class KeyCommandsTest {
         assertThat(put.exitCode()).isIn(4, 5);
         assertThat(put.err())
                 .contains(
-                        TestCluster.endpoint(leader), "'balsa cluster status' shows who is there");
-        assertThat(put.err().contains("It may have happened")).isEqualTo(put.exitCode() == 5);
+                        TestCluster.endpoint(leader),
+                        "Check the members with 'balsa cluster status'");
+        assertThat(put.err().contains("may have been applied")).isEqualTo(put.exitCode() == 5);
         assertThat(get.exitCode()).isEqualTo(4);
         assertThat(
                         CliRunner.run(
@@ -306,7 +307,7 @@ class KeyCommandsTest {
                                 TestCluster.endpoint(leader),
                                 "--consistency",
                                 "local"))
-                .isEqualTo(new Outcome(1, "", "balsa: 'k' is not there\n"));
+                .isEqualTo(new Outcome(1, "", "balsa: key 'k' not found\n"));
     }
 
     private Outcome run(String command, String... arguments) {

@@ -111,8 +111,7 @@ class WatchKeysCommandTest {
 
         var outcome = watch(endpoint, "a", "--revision", "2");
         assertThat(outcome.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(outcome.err())
-                .contains("changes before revision 3 are no longer known: they are compacted");
+        assertThat(outcome.err()).contains("changes before revision 3 have been compacted");
     }
 
     @Test

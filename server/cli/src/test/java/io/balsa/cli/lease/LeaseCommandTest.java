@@ -112,7 +112,7 @@ class LeaseCommandTest {
         assertThat(run("lease", "grant", "0").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("lease", "grant", "soon").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("put", "a", "1", "--lease", "0").exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run("lease", "revoke", "xyz").err()).contains("'xyz' is not the id of a lease");
+        assertThat(run("lease", "revoke", "xyz").err()).contains("'xyz' is not a lease id");
     }
 
     private Outcome run(String... arguments) {

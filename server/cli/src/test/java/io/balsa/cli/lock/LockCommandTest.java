@@ -66,7 +66,7 @@ class LockCommandTest {
         await(output, "started");
         var late = run(members, "lock", "a", "--wait", "100ms", "--", "true");
         assertThat(late.exitCode()).isEqualTo(4);
-        assertThat(late.err()).isEqualTo("balsa: others have had a for 100 ms\n");
+        assertThat(late.err()).isEqualTo("balsa: timed out waiting for a after 100 ms\n");
 
         first.toHandle().destroy(); // Process.destroy would close the output.
 
@@ -86,7 +86,7 @@ class LockCommandTest {
 
         server.close();
 
-        await(output, "balsa: the lock a is lost");
+        await(output, "balsa: lock a was lost");
         assertThat(process.waitFor()).isEqualTo(1);
     }
 

@@ -57,10 +57,10 @@ class SecurityOptionsTest {
 
     @Test
     void saysWhatIsMissing() {
-        expect("--cert and --key belong together", "--cert=a");
+        expect("--cert and --key must be given together", "--cert=a");
         expect("--cert needs --cacert", "--cert=a", "--key=b");
         expect("nowhere.pem does not exist", "--cacert=" + folder.resolve("nowhere.pem"));
-        expect("no token can be read from", "--admin-token-file=" + folder.resolve("nowhere"));
+        expect("cannot read a token from", "--admin-token-file=" + folder.resolve("nowhere"));
     }
 
     private static void expect(String words, String... told) {

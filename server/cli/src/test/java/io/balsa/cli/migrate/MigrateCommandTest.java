@@ -64,7 +64,7 @@ class MigrateCommandTest {
 
         assertThat(run("migrate", "--from", old, "-e", target, "--switch"))
                 .contains("at revision 6, Balsa at 3")
-                .contains("has all of etcd, 1 leases included");
+                .contains("has all of etcd's data, including 1 leases");
 
         assertThat(run("history", "a", "-e", target)).isEqualTo(run("history", "a", "-e", old));
         assertThat(run("history", "b", "-e", target)).isEqualTo(run("history", "b", "-e", old));
@@ -80,7 +80,7 @@ class MigrateCommandTest {
         var outcome = CliRunner.run("migrate", "--from", old, "-e", target, "--switch");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.err()).contains("Balsa does not have what etcd had at revision 4");
+        assertThat(outcome.err()).contains("Balsa's data differs from etcd's at revision 4");
         run("put", "a", "3", "-e", old);
     }
 

@@ -60,7 +60,7 @@ class EtcdCommandTest {
                 .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
-                .containsExactly("without effect here: --experimental-initial-corrupt-check");
+                .containsExactly("ignored flags: --experimental-initial-corrupt-check");
         assertThat(settings("--name", "m1", THREE).values())
                 .containsEntry("cluster.bootstrap", "true");
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();
@@ -113,7 +113,7 @@ class EtcdCommandTest {
                 "--name=x --initial-cluster=y=http://a:1 | does not name this member",
                 "--initial-cluster-state=existing | etcdctl member add",
                 "--name | needs a value",
-                "serve | is no flag",
+                "serve | is not a flag",
             })
     void refusesWhatItCannotFollow(String arguments, String why) {
         assertThatThrownBy(() -> settings(arguments.split(" "))).hasMessageContaining(why);

@@ -95,7 +95,7 @@ class SnapshotCommandTest {
         var into = CliRunner.run("snapshot", "restore", file, "--data-dir", full.toString());
         assertThat(into.err()).contains("there are files in");
         var missing = CliRunner.run("snapshot", "status", folder.resolve("no").toString());
-        assertThat(missing.err()).contains("there is no ");
+        assertThat(missing.err()).contains("no such file: ");
         assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));
     }
 
