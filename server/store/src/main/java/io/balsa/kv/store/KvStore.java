@@ -558,22 +558,22 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// The key count and size of the whole store.
-    public Extent extent() {
-        return new Extent(store.latest().size(), store.latest().bytes(), sizeBytes());
+    public KeyStats keyStats() {
+        return new KeyStats(store.latest().size(), store.latest().bytes(), sizeBytes());
     }
 
     /// The key count and size of a range. Cheap regardless of its size.
-    public Extent extent(KeyRange keys) {
+    public KeyStats keyStats(KeyRange keys) {
         var count = store.latest().count(keys);
         var bytes = store.latest().bytes(keys);
-        return new Extent(count, bytes, bytes + count * KEY_VALUE_BYTES);
+        return new KeyStats(count, bytes, bytes + count * KEY_VALUE_BYTES);
     }
 
     /// The key count and size of a store or a range.
     ///
     /// @param bytes of all keys and values
     /// @param sizeBytes see [KvStore#sizeBytes]
-    public record Extent(long keys, long bytes, long sizeBytes) {}
+    public record KeyStats(long keys, long bytes, long sizeBytes) {}
 
     /// A checksum of the whole state, including sessions. Identical on all members that have
     /// applied the same log. It scans everything, so use it only in tests and consistency checks.

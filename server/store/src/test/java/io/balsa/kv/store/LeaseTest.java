@@ -254,7 +254,7 @@ class LeaseTest {
         assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo("d e");
 
         apply(ends);
-        assertThat(store.extent().keys()).isZero();
+        assertThat(store.keyStats().keys()).isZero();
         assertThat(store.lease(8)).isNull();
     }
 

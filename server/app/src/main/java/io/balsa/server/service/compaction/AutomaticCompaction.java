@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.compaction.CompactionPolicy.Extent;
+import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.store.ReplicatedStore;
 
@@ -24,16 +24,16 @@ public final class AutomaticCompaction {
     // Confined to the scheduler thread.
     private boolean isBusy;
     private long measuredAt = -1;
-    private Extent extent = new Extent(0, 0, 0);
+    private KeyStats keyStats = new KeyStats(0, 0, 0);
 
     /// The size of the history.
     ///
     /// @param isMore whether more memory must be freed before the size is meaningful
-    private record Measured(Extent extent, boolean isMore) {
+    private record Measured(KeyStats keyStats, boolean isMore) {
         /// Frees and measures in one step, so that no compaction can intervene.
         static Measured of(KvStore store) {
             var isMore = store.freeSome();
-            return new Measured(Extent.of(store), isMore);
+            return new Measured(KeyStats.of(store), isMore);
         }
     }
 
@@ -78,7 +78,7 @@ public final class AutomaticCompaction {
             poll();
             return;
         }
-        extent = measured.extent();
+        keyStats = measured.keyStats();
         measuredAt = applied;
         decide();
     }
@@ -86,8 +86,8 @@ public final class AutomaticCompaction {
     private void decide() {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
-        var target = policy.target(extent, System.nanoTime(), isLeader);
-        if (target > Math.max(extent.compacted(), 0)) {
+        var target = policy.target(keyStats, System.nanoTime(), isLeader);
+        if (target > Math.max(keyStats.compacted(), 0)) {
             isBusy = true;
             var _ =
                     store.executeAsCluster(new Command.Compact(target))

@@ -32,9 +32,9 @@ public final class CompactionPolicy {
     /// The size of the history.
     ///
     /// @param compacted the first revision that can be read
-    record Extent(long revision, long compacted, long bytes) {
-        static Extent of(KvStore store) {
-            return new Extent(store.revision(), store.compactedRevision(), store.historyBytes());
+    record KeyStats(long revision, long compacted, long bytes) {
+        static KeyStats of(KvStore store) {
+            return new KeyStats(store.revision(), store.compactedRevision(), store.historyBytes());
         }
 
         private long first() {
@@ -47,29 +47,29 @@ public final class CompactionPolicy {
     }
 
     /// The revision to compact at. The store may already be compacted that far.
-    long target(Extent extent, long now, boolean isLeader) {
-        var target = isLeader ? Math.max(byRevisions(extent), byTime(extent, now)) : 0;
-        return Math.max(target, byMemory(extent));
+    long target(KeyStats keyStats, long now, boolean isLeader) {
+        var target = isLeader ? Math.max(byRevisions(keyStats), byTime(keyStats, now)) : 0;
+        return Math.max(target, byMemory(keyStats));
     }
 
     /// The sizes of individual revisions are unknown, so the older half is removed, repeatedly if
     /// necessary.
-    private long byMemory(Extent extent) {
-        return extent.bytes() > retention.bytes()
-                ? extent.first() + Math.ceilDiv(extent.revision() - extent.first(), 2)
+    private long byMemory(KeyStats keyStats) {
+        return keyStats.bytes() > retention.bytes()
+                ? keyStats.first() + Math.ceilDiv(keyStats.revision() - keyStats.first(), 2)
                 : 0;
     }
 
-    private long byRevisions(Extent extent) {
-        var over = extent.revision() - extent.first() - retention.revisions();
+    private long byRevisions(KeyStats keyStats) {
+        var over = keyStats.revision() - keyStats.first() - retention.revisions();
         return over > retention.revisions() / SLACK_PART
-                ? extent.revision() - retention.revisions()
+                ? keyStats.revision() - retention.revisions()
                 : 0;
     }
 
-    private long byTime(Extent extent, long now) {
+    private long byTime(KeyStats keyStats, long now) {
         if (samples.isEmpty() || now - samples.getLast().nanos() >= retention.nanos() / SAMPLES) {
-            samples.add(new Sample(now, extent.revision()));
+            samples.add(new Sample(now, keyStats.revision()));
         }
         var target = 0L;
         while (!samples.isEmpty() && now - samples.getFirst().nanos() >= retention.nanos()) {

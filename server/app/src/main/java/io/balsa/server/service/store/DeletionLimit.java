@@ -91,7 +91,7 @@ public final class DeletionLimit {
     }
 
     private static long bytes(KvStore store, Operation operation) {
-        return written(operation).mapToLong(keys -> store.extent(keys).sizeBytes()).sum();
+        return written(operation).mapToLong(keys -> store.keyStats(keys).sizeBytes()).sum();
     }
 
     /// An upper bound on what one command deletes for these leases, capped at the limit because

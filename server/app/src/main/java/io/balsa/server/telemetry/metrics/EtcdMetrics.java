@@ -4,7 +4,7 @@ import static io.balsa.server.telemetry.metrics.PrometheusValues.counter;
 import static io.balsa.server.telemetry.metrics.PrometheusValues.gauge;
 import static io.balsa.server.telemetry.metrics.PrometheusValues.times;
 
-import io.balsa.kv.store.KvStore.Extent;
+import io.balsa.kv.store.KvStore.KeyStats;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftNode;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /// The metrics that etcd's dashboards and alerts use, under etcd's names and without extra labels.
 final class EtcdMetrics implements MultiCollector, AutoCloseable {
     private final RaftNode<?> node;
-    private final Supplier<Extent> extent;
+    private final Supplier<KeyStats> keyStats;
     private final LongSupplier failedWrites;
     private final Supplier<TransportStatistics> peers;
     private final long quotaBytes;
@@ -40,12 +40,12 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
     /// @param quotaBytes the member's quota; 0 for none
     EtcdMetrics(
             RaftNode<?> node,
-            Supplier<Extent> extent,
+            Supplier<KeyStats> keyStats,
             LongSupplier failedWrites,
             Supplier<TransportStatistics> peers,
             long quotaBytes) {
         this.node = node;
-        this.extent = extent;
+        this.keyStats = keyStats;
         this.failedWrites = failedWrites;
         this.peers = peers;
         this.quotaBytes = quotaBytes;
@@ -104,7 +104,7 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
     /// etcd's alerts compare the size with the quota, so this reports the size to which the quota
     /// applies.
     private void addStore(MetricSnapshots.Builder metrics) {
-        var bytes = extent.get().sizeBytes();
+        var bytes = keyStats.get().sizeBytes();
         metrics.metricSnapshot(gauge("etcd_mvcc_db_total_size_in_bytes", bytes))
                 .metricSnapshot(gauge("etcd_mvcc_db_total_size_in_use_in_bytes", bytes));
         if (quotaBytes > 0) {

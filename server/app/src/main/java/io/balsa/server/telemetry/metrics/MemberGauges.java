@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.metrics;
 
-import io.balsa.kv.store.KvStore.Extent;
+import io.balsa.kv.store.KvStore.KeyStats;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.RaftCounter;
@@ -21,15 +21,15 @@ final class MemberGauges {
 
     private MemberGauges() {}
 
-    static void bind(MeterRegistry registry, RaftNode<?> node, Supplier<Extent> extent) {
+    static void bind(MeterRegistry registry, RaftNode<?> node, Supplier<KeyStats> keyStats) {
         bindState(registry, node);
         bindCounters(registry, node);
-        gauge(registry, "storage_keys", "keys", () -> extent.get().keys());
+        gauge(registry, "storage_keys", "keys", () -> keyStats.get().keys());
         gauge(
                 registry,
                 "storage_size_bytes",
                 "total size of keys and values",
-                () -> extent.get().bytes());
+                () -> keyStats.get().bytes());
     }
 
     private static void bindState(MeterRegistry registry, RaftNode<?> node) {

@@ -3,7 +3,7 @@ package io.balsa.server.telemetry.metrics;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.KvStore.Extent;
+import io.balsa.kv.store.KvStore.KeyStats;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotChain;
@@ -49,7 +49,7 @@ public final class ServerMetrics implements AutoCloseable {
     private final HttpMeters httpMeters;
     private final RecentMetrics recent = new RecentMetrics();
     private final RevisionTimes revisionTimes = new RevisionTimes();
-    private final AtomicReference<Extent> extent = new AtomicReference<>(new Extent(0, 0, 0));
+    private final AtomicReference<KeyStats> keyStats = new AtomicReference<>(new KeyStats(0, 0, 0));
     private final AtomicReference<ReplicatedStore> store = new AtomicReference<>();
 
     private final AtomicReference<Supplier<WatchStatistics>> watchStatistics =
@@ -96,8 +96,9 @@ public final class ServerMetrics implements AutoCloseable {
         var meters = new RaftMeters(node, Tags.empty());
         meters.bindTo(registry);
         raftMeters.set(meters);
-        MemberGauges.bind(registry, node, extent::get);
-        var etcd = new EtcdMetrics(node, extent::get, storeMeters::failedWrites, peers, quotaBytes);
+        MemberGauges.bind(registry, node, keyStats::get);
+        var etcd =
+                new EtcdMetrics(node, keyStats::get, storeMeters::failedWrites, peers, quotaBytes);
         registry.getPrometheusRegistry().register(etcd);
         etcdMetrics.set(etcd);
         bindRecent(node);
@@ -230,8 +231,8 @@ public final class ServerMetrics implements AutoCloseable {
         return replicated == null
                 ? completedFuture(false)
                 : replicated
-                        .queryAsCluster(KvStore::extent, Consistency.LOCAL)
-                        .thenAccept(extent::set)
+                        .queryAsCluster(KvStore::keyStats, Consistency.LOCAL)
+                        .thenAccept(keyStats::set)
                         .handle((_, failure) -> failure == null);
     }
 

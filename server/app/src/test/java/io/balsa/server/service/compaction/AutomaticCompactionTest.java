@@ -5,7 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.TestMembers;
-import io.balsa.server.service.compaction.CompactionPolicy.Extent;
+import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -26,10 +26,10 @@ class AutomaticCompactionTest {
     void theLeaderKeepsAsManyRevisionsAsItIsTold() {
         var policy = new CompactionPolicy(new Retention(EVER, 100, EVER));
 
-        assertThat(policy.target(new Extent(111, -1, 0), 0, true)).isZero();
-        assertThat(policy.target(new Extent(112, -1, 0), 0, true)).isEqualTo(12);
-        assertThat(policy.target(new Extent(112, 12, 0), 0, true)).isZero();
-        assertThat(policy.target(new Extent(500, 12, 0), 0, false)).isZero();
+        assertThat(policy.target(new KeyStats(111, -1, 0), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(112, -1, 0), 0, true)).isEqualTo(12);
+        assertThat(policy.target(new KeyStats(112, 12, 0), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(500, 12, 0), 0, false)).isZero();
     }
 
     @Test
@@ -37,7 +37,7 @@ class AutomaticCompactionTest {
         var policy = new CompactionPolicy(new Retention(100, EVER, EVER));
         var compactedAt = 0L;
         for (var now = 0L; now < 1_000; now++) {
-            var target = policy.target(new Extent(now, -1, 0), now, true);
+            var target = policy.target(new KeyStats(now, -1, 0), now, true);
             if (target > 0) {
                 assertThat(now - target).isBetween(100L, 110L);
                 compactedAt = now;
@@ -50,10 +50,10 @@ class AutomaticCompactionTest {
     void anyMemberGivesUpTheOlderHalfForMemory() {
         var policy = new CompactionPolicy(new Retention(EVER, EVER, 1_000));
 
-        assertThat(policy.target(new Extent(101, -1, 1_000), 0, false)).isZero();
-        assertThat(policy.target(new Extent(101, -1, 1_001), 0, false)).isEqualTo(51);
-        assertThat(policy.target(new Extent(101, 100, 1_001), 0, false)).isEqualTo(101);
-        assertThat(policy.target(new Extent(101, 101, 1_001), 0, false)).isEqualTo(101);
+        assertThat(policy.target(new KeyStats(101, -1, 1_000), 0, false)).isZero();
+        assertThat(policy.target(new KeyStats(101, -1, 1_001), 0, false)).isEqualTo(51);
+        assertThat(policy.target(new KeyStats(101, 100, 1_001), 0, false)).isEqualTo(101);
+        assertThat(policy.target(new KeyStats(101, 101, 1_001), 0, false)).isEqualTo(101);
     }
 
     @Test

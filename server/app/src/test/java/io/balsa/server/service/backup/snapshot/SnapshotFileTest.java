@@ -101,7 +101,7 @@ class SnapshotFileTest {
         var content = store.content();
         var restored = new KvStore();
         try (var snapshot = SnapshotFile.open(file, small, Progress.IGNORED)) {
-            assertThat(snapshot.keyCount()).isEqualTo(store.extent().keys());
+            assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
             for (var at : List.of(store.compactedRevision(), store.revision())) {
                 assertThat(KvHash.of(content, at, small))
                         .isEqualTo(KvHash.of(content, at, SortSpace.HEAP));
@@ -120,7 +120,7 @@ class SnapshotFileTest {
         Progress progress =
                 (step, part) -> parts.computeIfAbsent(step, _ -> new ArrayList<>()).add(part);
         try (var snapshot = SnapshotFile.open(save(), SortSpace.HEAP, progress)) {
-            assertThat(snapshot.keyCount()).isEqualTo(store.extent().keys());
+            assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
         }
         assertThat(parts).containsKeys("checking", "reading", "sorting", "reading the keys of");
         for (var ofStep : parts.values()) {

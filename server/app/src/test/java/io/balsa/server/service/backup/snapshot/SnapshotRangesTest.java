@@ -99,7 +99,7 @@ class SnapshotRangesTest {
             store.restore(snapshot);
         }
         assertThat(store.revision()).isEqualTo(bumped);
-        assertThat(store.extent().keys()).isEqualTo(1);
+        assertThat(store.keyStats().keys()).isEqualTo(1);
     }
 
     private void expect(String message, Row... rows) {
