@@ -51,7 +51,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/// Users and roles, and what they permit.
+/// Users, roles and permission checks.
 class AuthTest {
     private static final Bytes SECRET = Bytes.of("secret");
 
@@ -138,7 +138,7 @@ class AuthTest {
         assertThat(request("root", operation)).isNull();
     }
 
-    /// Otherwise a transaction would show what its user may not read.
+    /// Otherwise a transaction could leak keys that its user may not read.
     @Test
     void everyPartOfATransactionNeedsPermission() {
         var allowed = operation("put", "b", "");
@@ -285,7 +285,7 @@ class AuthTest {
         assertThat(restored.auth().isEnabled()).isTrue();
     }
 
-    /// A request may wait, and a stream stays open, while its user changes.
+    /// A user can change while a request is queued or a stream is open.
     @Test
     void aPrincipalIsVoidOnceItsPasswordIsNoLongerTheUsers() {
         var changes =

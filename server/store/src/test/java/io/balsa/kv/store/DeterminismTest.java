@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A store is a function of the log: not of the JVM, not of the moment.
+/// The state is a function of the log, independent of JVM and time.
 class DeterminismTest {
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
 
@@ -34,8 +34,8 @@ class DeterminismTest {
         }
     }
 
-    /// A number from another JVM. It changes when the format of the digest, the session rules or
-    /// the random commands change on purpose, and for no other reason.
+    /// Recorded in another JVM. It may change only with a deliberate change to the digest format,
+    /// the session rules or the random commands.
     @Test
     void theSameLogGivesTheSameStateInEveryJvm() {
         var store = new LoggedStore(LIMITS);
@@ -71,7 +71,7 @@ class DeterminismTest {
         assertThat(stateDigests).doesNotHaveDuplicates();
     }
 
-    /// Members would stop each other if a state had another digest after a detour.
+    /// If the digest depended on update order, members would falsely report divergence.
     @Test
     void theStateDigestDependsOnTheStateAlone() {
         var one = new MemoryStore();

@@ -17,7 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
-/// A snapshot grows by what changed. It is restored, and merged, as if it had been written at once.
+/// A base with deltas restores and merges to the same state as a full snapshot.
 class KvDeltaTest {
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
 
@@ -32,7 +32,7 @@ class KvDeltaTest {
         return store;
     }
 
-    /// Stores a delta, or everything where there is none. Returns true for a delta.
+    /// Stores a delta if there is one, otherwise a full snapshot. Returns true for a delta.
     private boolean save(KvStore store) throws IOException {
         var delta = store.delta();
         if (delta == null) {
@@ -152,7 +152,7 @@ class KvDeltaTest {
         assertThat(store.store.delta()).isNull();
     }
 
-    /// A whole state holds its history, too.
+    /// A full snapshot includes the history.
     @Test
     void costsWhatChangedWhenFewKeysHaveALongHistory() throws IOException {
         var store = store();
@@ -168,7 +168,7 @@ class KvDeltaTest {
         assertIsStored(store.store);
     }
 
-    /// After a failure, the next delta has everything since the last one that was stored.
+    /// After a failure, the next delta covers everything since the last stored one.
     @Test
     void maySayAgainWhatIsThere() throws IOException {
         var store = store();

@@ -14,7 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 
-/// A store comes back from a snapshot as it was, and goes on as if nothing had happened.
+/// A store restored from a snapshot is indistinguishable from the original.
 class KvSnapshotTest {
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
 
@@ -39,7 +39,7 @@ class KvSnapshotTest {
             var original = new LoggedStore(LIMITS);
             apply(original, random, 200);
             var restored = new LoggedStore(LIMITS);
-            apply(restored, new RandomCommands(seed + 1_000), 200); // As many entries.
+            apply(restored, new RandomCommands(seed + 1_000), 200); // Align the log indexes.
 
             restored.store.restore(new ByteArrayInputStream(snapshot(original.store)));
 
@@ -120,6 +120,6 @@ class KvSnapshotTest {
                                 .restore(
                                         new ByteArrayInputStream(
                                                 Arrays.copyOf(bytes, bytes.length + 1))))
-                .hasMessageContaining("does not end");
+                .hasMessageContaining("trailing bytes");
     }
 }

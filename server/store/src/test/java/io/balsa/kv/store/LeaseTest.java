@@ -135,7 +135,7 @@ class LeaseTest {
         assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo("one");
     }
 
-    /// The leader may ask twice for the end of the first one.
+    /// The leader may propose the expiry of the first lease twice.
     @Test
     void theEndOfALeaseDoesNotEndTheNextOneWithItsId() {
         apply(new GrantLease(1, TTL));
@@ -177,7 +177,7 @@ class LeaseTest {
         assertThat(restored.lease(2)).isNull();
     }
 
-    /// A store that a snapshot was restored to.
+    /// A copy made through a snapshot.
     private static KvStore copy(KvStore store) throws IOException {
         var bytes = new ByteArrayOutputStream();
         store.view().writeTo(bytes);

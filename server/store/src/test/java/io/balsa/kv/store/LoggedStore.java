@@ -75,7 +75,7 @@ public final class LoggedStore {
         return keyValues.isEmpty() ? null : keyValues.getFirst();
     }
 
-    /// The keys that a query answers with, as text with blanks between.
+    /// The keys that a query returns, separated by spaces.
     String keys(RangeQuery query) {
         return keys(read(query));
     }

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Whatever the log holds, it is answered, and either it is a command or nothing changes.
-/// `-Dmutations.seconds=3600` goes on for an hour.
+/// Any log entry is either applied as a command or rejected without effect.
+/// `-Dmutations.seconds=3600` fuzzes for an hour.
 class MalformedCommandsTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 1);
 

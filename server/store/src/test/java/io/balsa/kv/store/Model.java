@@ -49,14 +49,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the store should do, written as slowly and as plainly as possible: it keeps every write
-/// that ever was, and works everything out from those. Keys are text, one character to a byte.
+/// A deliberately naive reference model: it keeps every write and derives everything from them.
+/// Keys are strings with one character per byte.
 final class Model {
     /// @param value null for a delete
     private record Write(
             long revision, int subRevision, String key, @Nullable String value, long lease) {}
 
-    /// A problem that the operation runs into half-way.
+    /// An error in the middle of an operation.
     private static final class Rejection extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -72,7 +72,7 @@ final class Model {
     private long compacted = -1;
     private final Map<Long, Lease> leases = new TreeMap<>();
 
-    /// What is known of the operation under way.
+    /// State of the operation in progress.
     private final IdentityHashMap<Txn, Boolean> succeeds = new IdentityHashMap<>();
 
     private long before;
@@ -134,7 +134,7 @@ final class Model {
                 yield new LeaseResult(revision, List.of());
             }
             case ChangeAuth _, OnBehalfOf _ ->
-                    throw new IllegalArgumentException("the model knows no users");
+                    throw new IllegalArgumentException("the model has no users");
         };
     }
 
@@ -198,7 +198,7 @@ final class Model {
         return requireNonNull(succeeds.get(txn));
     }
 
-    /// Puts that lack their key or their lease are noticed before reads of a wrong revision.
+    /// A put's missing key or lease is reported before a read's invalid revision.
     private void rejectMissingKeys(Operation operation) {
         switch (operation) {
             case Put(var key, var value, var lease, _) -> {
@@ -325,7 +325,7 @@ final class Model {
         return keyValues(keys, revision);
     }
 
-    /// Every pair in a range, by replaying the writes to each key that was ever written.
+    /// Every key-value in a range, computed by replaying all writes.
     private List<KeyValue> keyValues(KeyRange keys, long at) {
         return writes.stream()
                 .map(Write::key)

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The rules of [Model]: it looks at every way through a transaction there is.
+/// Validation for [Model], by enumerating every path through a transaction.
 final class ModelRules {
     private ModelRules() {}
 
@@ -40,7 +40,7 @@ final class ModelRules {
         };
     }
 
-    /// Every series of simple operations that an operation can come to.
+    /// Every sequence of simple operations that an operation can execute.
     private static List<List<Operation>> paths(Operation operation) {
         if (!(operation instanceof Txn txn)) {
             return List.of(List.of(operation));

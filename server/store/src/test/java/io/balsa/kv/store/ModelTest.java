@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.stream.LongStream;
 
-/// The store answers as a naive [Model] does, whatever is asked of it.
+/// The store returns the same results as the naive [Model] for random requests.
 class ModelTest {
     private static final int COMMANDS = 60;
 

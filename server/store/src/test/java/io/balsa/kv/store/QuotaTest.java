@@ -27,7 +27,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/// A store that has reached its quota takes nothing more until keys are deleted.
+/// A store that has reached its quota rejects puts until keys are deleted.
 class QuotaTest {
     private static final long QUOTA = 10_000;
 
@@ -128,7 +128,7 @@ class QuotaTest {
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
     }
 
-    /// A client that repeats a put that was carried out gets its answer.
+    /// A retry of a put that was applied gets the original response.
     @Test
     void answersARepeatedPutAsBefore() {
         store.delete("key-0");

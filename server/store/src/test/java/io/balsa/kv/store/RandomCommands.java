@@ -36,7 +36,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Commands over few keys, so that they meet. One seed, one series.
+/// Random commands over few keys, so that they collide. Deterministic for a seed.
 public final class RandomCommands {
     private static final int[] KEY_BYTES = {'a', 'b', 0, 0x7f, 0x80, 0xff};
 
@@ -66,7 +66,7 @@ public final class RandomCommands {
         return new Compact(random.nextInt(-1, 40));
     }
 
-    /// An operation, which may be in a session, or now and then another command.
+    /// An operation, possibly in a session, or occasionally another command.
     ByteBuffer encoded() {
         return switch (random.nextInt(20)) {
             case 0 -> CommandFormat.encode(compaction());

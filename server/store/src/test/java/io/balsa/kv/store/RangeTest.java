@@ -150,8 +150,8 @@ class RangeTest {
         assertThat(store.keys(ALL.sorted(SortBy.KEY, ASCENDING).limited(1))).isEqualTo("a");
     }
 
-    /// etcd fetches one more than the limit, to know whether there is more, and sorts that, too: so
-    /// of a, b and c, created c a b, the two first are c and a.
+    /// etcd fetches `limit + 1` keys to compute `more`, and sorts all of them. Of a, b and c,
+    /// created in the order c a b, the first two are therefore c and a.
     @Test
     void withoutAnOrderTheLimitCutsBeforeSorting() {
         assertThat(store.keys(ALL.sorted(SortBy.CREATE_REVISION, NONE).limited(2)))

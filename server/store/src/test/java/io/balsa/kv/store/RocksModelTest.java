@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 
-/// The same with the pairs in RocksDB.
+/// The same tests with the RocksDB engine.
 class RocksModelTest extends ModelTest {
     @TempDir private static @Nullable Path directory;
     private static @Nullable RocksStore keyValues;
@@ -56,7 +56,7 @@ class RocksModelTest extends ModelTest {
             assertThat(snapshot(rocks)).isEqualTo(snapshot(memory));
 
             apply(random, memory);
-            apply(new RandomCommands(seed + 1_000), rocks); // As many entries.
+            apply(new RandomCommands(seed + 1_000), rocks); // Align the log indexes.
             rocks.store.restore(new ByteArrayInputStream(snapshot(memory)));
             apply(random, memory, rocks);
         }
@@ -81,7 +81,7 @@ class RocksModelTest extends ModelTest {
         return bytes.toByteArray();
     }
 
-    /// Otherwise nothing is compacted while a store fills, and all of it stays in the heap.
+    /// Otherwise a growing store would never be compacted, and all its data would stay on the heap.
     @Test
     void countsTheChangesInMemoryAsHistory() {
         var rocks = create();

@@ -39,9 +39,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a request may cost, and that all members agree on it, whoever makes the answer.
+/// The cost limits of requests, on which all members agree, whichever computes the response.
 class WorkLimitsTest {
-    /// So many that answers with all of them are not made at once.
+    /// Enough keys that a response with all of them is deferred.
     private static final int KEYS = 1_500;
 
     private static final RangeQuery LATEST =
@@ -80,11 +80,11 @@ class WorkLimitsTest {
             }
             assertThat(later.stream().map(LazyResult::result)).isEqualTo(responses);
         }
-        assertThat(deferred).as("long answers").isGreaterThan(50);
+        assertThat(deferred).as("deferred responses").isGreaterThan(50);
         assertThat(rejected).as("commands over a limit").isGreaterThan(50);
     }
 
-    /// Also where the transaction itself makes it an earlier state.
+    /// Also if the transaction's own writes make that revision historical.
     @Test
     void countingAnEarlierStateCostsTheKeysThatItReads() {
         var count = RangeQuery.of(KeyRange.ALL).projected(Projection.COUNT).at(store.revision());
@@ -145,7 +145,7 @@ class WorkLimitsTest {
         return new Txn(List.of(), operations, reads);
     }
 
-    /// Seldom: what is remembered is made at once.
+    /// Rarely, because a session forces the response to be computed immediately.
     private static @Nullable SessionSerial sessionSerial(RandomCommands random) {
         return random.sessionSerial() == null ? random.sessionSerial() : null;
     }
@@ -201,7 +201,7 @@ class WorkLimitsTest {
                 .isInstanceOf(TxnResult.class);
     }
 
-    /// Two kilobytes would else keep every member busy for seconds.
+    /// Otherwise a 2 KB request could keep every member busy for seconds.
     @Test
     void aFilterDoesNotHideHowManyKeysAreLookedAt() {
         var future = new RevisionFilter(new Span(1 << 30, 0), Span.ANY);
@@ -261,7 +261,7 @@ class WorkLimitsTest {
                 .isInstanceOf(TxnResult.class);
     }
 
-    /// Every member makes it and keeps it, so it has an eighth of the keys.
+    /// Every member computes and stores it, so it may visit only an eighth of the keys.
     @Test
     void anAnswerThatIsRememberedCostsMore() {
         var sessionSerial = new SessionSerial(Bytes.of("s"), 1, true, 0);

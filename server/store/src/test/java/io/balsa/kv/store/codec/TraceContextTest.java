@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
 
-/// A command may say where it comes from, and does the same all the same.
+/// A trace context does not change what a command does.
 class TraceContextTest {
     private static final TraceContext TRACE = new TraceContext(-1, 2, Long.MIN_VALUE);
     private static final Put PUT = new Put(Bytes.of("k"), Bytes.of("v"), false);

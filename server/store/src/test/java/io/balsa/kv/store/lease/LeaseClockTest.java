@@ -62,7 +62,7 @@ class LeaseClockTest {
         assertThat(expired()).isEmpty();
     }
 
-    /// Its next keys can be deleted at once, also by a new leader.
+    /// Its next keys can be deleted immediately, even by a new leader.
     @Test
     void aLeaseThatHasEndedIsDueUntilItsKeysAreGone() {
         clock.onUpdated(lease(1, 1_000));
@@ -86,7 +86,7 @@ class LeaseClockTest {
         assertThat(clock.due(TERM, 3)).hasSize(2);
     }
 
-    /// Nobody could renew anything while there was no leader.
+    /// Clients could not renew while there was no leader.
     @Test
     void givesClientsTimeToRenewAfterAnElection() {
         clock.onUpdated(lease(1, 1_000));
@@ -102,7 +102,7 @@ class LeaseClockTest {
         assertThat(clock.due(TERM + 1, ALL)).contains(new Remaining(2, 0, 0));
     }
 
-    /// A member that starts applies old entries as if they were new.
+    /// A restarted member replays old entries as if they were new.
     @Test
     void aRecordedTimeShortensALeaseAndNeverLengthensIt() {
         var lease = lease(1, 600_000);

@@ -24,8 +24,8 @@ class StateHashTest {
                 .doesNotHaveDuplicates();
     }
 
-    /// Prints the cost of overwriting a pair of 116 bytes. The limit is far above it, because
-    /// machines may be busy.
+    /// Prints the cost of overwriting a 116-byte key-value. The limit is generous, because the
+    /// machine may be busy.
     @Test
     void costsNextToNothing() {
         var old = keyValue("a key of 16 byte", "x".repeat(100));

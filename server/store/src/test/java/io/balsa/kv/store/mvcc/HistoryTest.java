@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 class HistoryTest {
-    /// A pair, and the revision that ended it.
+    /// A version and the revision that superseded it.
     private record Old(KeyValue keyValue, long end) {}
 
     private final History history = new History();

@@ -22,10 +22,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Whatever bytes a snapshot holds, they are read or refused: no other exception, no endless loop,
-/// and no memory beyond what the bytes need.
+/// Arbitrary bytes are either restored or rejected with an `IOException`: no other exception, no
+/// infinite loop, and no allocation beyond the input's size.
 ///
-/// `-Dmutations.seconds=3600` goes on for an hour.
+/// `-Dmutations.seconds=3600` fuzzes for an hour.
 class MutatedStateTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 2);
     private static final long[] EXTREMES = {0, 1, -1, Integer.MAX_VALUE, Long.MAX_VALUE};

@@ -24,7 +24,7 @@ public abstract class OrderedStoreContract {
     /// An empty store.
     protected abstract OrderedStore create() throws IOException;
 
-    /// How often to repeat what is random. A store that is slower needs less.
+    /// The number of random rounds. A slower engine uses fewer.
     protected int rounds() {
         return 200;
     }
