@@ -128,7 +128,7 @@ class AuthTest {
         "read, e, '', no", "put, b, '', yes", "put, a, '', no", "put, d, '', no",
         "swap, b, '', yes", "delete, b, d, yes", "delete, b, e, no", "take, b, d, yes",
     })
-    void aUserMayDoWhatAllOfHisPermissionsTogetherCover(
+    void aUserMayAccessTheUnionOfTheirPermissions(
             String kind, String key, String end, String permitted) {
         var operation = operation(kind, key, end);
         var expected = permitted.equals("yes") ? null : Problem.PERMISSION_DENIED;
@@ -156,7 +156,7 @@ class AuthTest {
     }
 
     @Test
-    void showsAnOldValueOnlyToThoseWhoMayReadIt() {
+    void returnsAPreviousValueOnlyWithReadPermission() {
         change(new AddRole("writer"));
         change(new GrantPermission("writer", new Permission(Access.WRITE, range("x", ""))));
         change(new GrantRole("bob", "writer"));
@@ -168,7 +168,7 @@ class AuthTest {
     }
 
     @Test
-    void onlyWhoMayWriteAllKeysOfALeaseMayEndItOrAddToIt() {
+    void revokingOrAttachingToALeaseRequiresWriteAccessToAllItsKeys() {
         assertThat(
                         problem(
                                 apply(
@@ -202,7 +202,7 @@ class AuthTest {
     }
 
     @Test
-    void whoHasNoNameMayDoNothingUntilPermissionsAreSwitchedOff() {
+    void anonymousClientsAreDeniedUntilAuthIsDisabled() {
         var put = operation("put", "b", "");
         assertThat(problem(store.apply(put))).isEqualTo(Problem.USER_EMPTY);
 
@@ -230,7 +230,7 @@ class AuthTest {
     }
 
     @Test
-    void refusesInvalidChangesAndChangesNothing() {
+    void rejectsInvalidChangesWithoutEffect() {
         var before = store.store.auth();
 
         assertThat(changed("root", new AddUser("", "hash"))).isEqualTo(Problem.USER_EMPTY);
@@ -258,7 +258,7 @@ class AuthTest {
     }
 
     @Test
-    void needsRootBeforePermissionsAreAskedFor() {
+    void enablingAuthRequiresRoot() {
         var empty = new LoggedStore();
         var enable = CommandFormat.encode(new ChangeAuth(new Enable(SECRET)));
         assertThat(problem(empty.apply(enable.duplicate()))).isEqualTo(Problem.ROOT_USER_MISSING);
@@ -287,7 +287,7 @@ class AuthTest {
 
     /// A user can change while a request is queued or a stream is open.
     @Test
-    void aPrincipalIsVoidOnceItsPasswordIsNoLongerTheUsers() {
+    void aPrincipalBecomesInvalidWhenItsCredentialsChange() {
         var changes =
                 List.<List<AuthChange>>of(
                         List.of(new AuthChange.ChangePassword("ann", "other")),

@@ -46,7 +46,7 @@ class CompareTest {
     }
 
     @Test
-    void greaterMeansThatWhatTheKeyHasIsGreater() {
+    void greaterMeansTheActualValueExceedsTheOperand() {
         assertThat(relationsOfVersionTo(1)).containsExactly(GREATER, NOT_EQUAL);
         assertThat(relationsOfVersionTo(2)).containsExactly(EQUAL);
         assertThat(relationsOfVersionTo(3)).containsExactly(LESS, NOT_EQUAL);
@@ -68,7 +68,7 @@ class CompareTest {
     }
 
     @Test
-    void theValueOfAMissingKeyIsNeverAnythingNotEvenDifferent() {
+    void everyValueCompareFailsForAMissingKey() {
         for (var relation : Relation.values()) {
             assertThat(holds(new OfValue(MISSING, relation, Bytes.EMPTY))).isFalse();
             assertThat(holds(new OfValue(MISSING, relation, Bytes.of("v")))).isFalse();

@@ -27,7 +27,7 @@ class DeleteRangeTest {
     }
 
     @Test
-    void deletingARangeTakesOneRevisionHoweverManyKeysGo() {
+    void deletingARangeCreatesOneRevision() {
         store.put("a", "1");
         store.put("b", "2");
         store.put("c", "3");
@@ -55,7 +55,7 @@ class DeleteRangeTest {
     }
 
     @Test
-    void answersWithThePreviousPairsInKeyOrderWhenAsked() {
+    void returnsThePreviousKeyValuesInKeyOrderOnRequest() {
         store.put("b", "2");
         store.put("a", "1");
 
@@ -66,7 +66,7 @@ class DeleteRangeTest {
     }
 
     @Test
-    void answersWithNumbersOnlyWhenNotAsked() {
+    void returnsOnlyTheCountByDefault() {
         store.put("a", "1");
 
         assertThat(store.apply(new DeleteRange(KeyRange.ALL, false)))
@@ -74,7 +74,7 @@ class DeleteRangeTest {
     }
 
     @Test
-    void anEmptyKeyIsRefusedEvenIfItGotIntoTheLog() {
+    void anEmptyKeyIsRejectedEvenIfItReachedTheLog() {
         assertThat(store.apply(new DeleteRange(KeyRange.of(Bytes.EMPTY), false)))
                 .isEqualTo(new Rejected(1, Problem.KEY_NOT_PROVIDED));
     }

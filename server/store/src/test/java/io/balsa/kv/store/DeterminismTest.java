@@ -22,7 +22,7 @@ class DeterminismTest {
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
 
     @Test
-    void theSameLogGivesTheSameAnswersAndTheSameState() {
+    void theSameLogGivesTheSameResponsesAndState() {
         for (var seed = 0; seed < 50; seed++) {
             var log = log(seed);
             var one = new LoggedStore(LIMITS);

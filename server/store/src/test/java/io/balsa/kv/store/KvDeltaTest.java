@@ -77,7 +77,7 @@ class KvDeltaTest {
     }
 
     @Test
-    void isReadAndMergedAsIfItHadBeenWrittenAtOnce() throws IOException {
+    void restoresAndMergesLikeAFullSnapshot() throws IOException {
         var deltas = 0;
         for (var seed = 0; seed < 20; seed++) {
             var random = new SplittableRandom(seed);
@@ -113,7 +113,7 @@ class KvDeltaTest {
     }
 
     @Test
-    void costsWhatChanged() throws IOException {
+    void aDeltaIsProportionalToTheChanges() throws IOException {
         var store = store();
         assertThat(save(store.store)).isFalse();
         var before = stored.size();
@@ -154,7 +154,7 @@ class KvDeltaTest {
 
     /// A full snapshot includes the history.
     @Test
-    void costsWhatChangedWhenFewKeysHaveALongHistory() throws IOException {
+    void usesADeltaWhenFewKeysHaveALongHistory() throws IOException {
         var store = store();
         for (var i = 0; i < 5_500; i++) {
             store.put("key-7", "value".repeat(5));
@@ -170,7 +170,7 @@ class KvDeltaTest {
 
     /// After a failure, the next delta covers everything since the last stored one.
     @Test
-    void maySayAgainWhatIsThere() throws IOException {
+    void deltasMayOverlap() throws IOException {
         var store = store();
         save(store.store);
         store.put("key-7", "once");
@@ -186,7 +186,7 @@ class KvDeltaTest {
     }
 
     @Test
-    void refusesADeltaWithoutWhatItContinues() throws IOException {
+    void rejectsADeltaAfterAGap() throws IOException {
         var store = store();
         save(store.store);
         var base = stored.toByteArray();

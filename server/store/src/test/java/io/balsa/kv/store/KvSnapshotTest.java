@@ -33,7 +33,7 @@ class KvSnapshotTest {
     }
 
     @Test
-    void comesBackAsItWasAndGoesOnTheSame() throws Exception {
+    void aRestoredStoreBehavesLikeTheOriginal() throws Exception {
         for (var seed = 0; seed < 50; seed++) {
             var random = new RandomCommands(seed);
             var original = new LoggedStore(LIMITS);
@@ -101,7 +101,7 @@ class KvSnapshotTest {
     }
 
     @Test
-    void refusesBytesThatAreCutOffOrOfAnotherFormat() throws Exception {
+    void rejectsTruncatedSnapshotsAndUnknownFormats() throws Exception {
         var store = new LoggedStore(LIMITS);
         apply(store, new RandomCommands(5), 100);
         var bytes = snapshot(store.store);

@@ -66,7 +66,7 @@ class LeaseTest {
     }
 
     @Test
-    void aLaterPutTakesAKeyAwayFromItsLease() {
+    void aLaterPutDetachesAKeyFromItsLease() {
         apply(new GrantLease(7, TTL));
         apply(new GrantLease(8, TTL));
         put("moved", 7L);
@@ -85,7 +85,7 @@ class LeaseTest {
     }
 
     @Test
-    void refusesATransactionWithAnUnknownLeaseAsAWhole() {
+    void rejectsAWholeTransactionWithAnUnknownLease() {
         var value = Bytes.of("value");
         var txn =
                 new Txn(
@@ -100,7 +100,7 @@ class LeaseTest {
     }
 
     @Test
-    void keepsALeaseOnlyWhereThereIsAKey() {
+    void keepingTheLeaseRequiresAnExistingKey() {
         assertThat(put("a", null)).isEqualTo(new Rejected(1, Problem.KEY_NOT_FOUND));
     }
 
@@ -113,7 +113,7 @@ class LeaseTest {
     }
 
     @Test
-    void renewsSeveralLeasesAtOnceAndSaysWhichAreGone() {
+    void renewsLeasesInABatchAndReportsMissingOnes() {
         apply(new GrantLease(1, TTL));
         apply(new GrantLease(3, 2 * TTL));
 
@@ -123,7 +123,7 @@ class LeaseTest {
     }
 
     @Test
-    void aRenewalOnItsWayKeepsALeaseWhoseTimeSeemedOver() {
+    void aRenewalInFlightWinsOverAStaleExpiry() {
         apply(new GrantLease(1, TTL));
         apply(new GrantLease(2, TTL));
         put("one", 1L);
@@ -137,7 +137,7 @@ class LeaseTest {
 
     /// The leader may propose the expiry of the first lease twice.
     @Test
-    void theEndOfALeaseDoesNotEndTheNextOneWithItsId() {
+    void aRepeatedExpiryDoesNotRevokeANewLeaseWithTheSameId() {
         apply(new GrantLease(1, TTL));
         var end = new CheckpointLeases(List.of(new Remaining(1, 1, 0)));
         apply(end);
@@ -149,7 +149,7 @@ class LeaseTest {
     }
 
     @Test
-    void remembersHowMuchTimeIsLeft() {
+    void storesTheCheckpointedTtl() {
         apply(new GrantLease(1, TTL));
 
         apply(new CheckpointLeases(List.of(new Remaining(1, 1, 400))));
@@ -187,7 +187,7 @@ class LeaseTest {
     }
 
     @Test
-    void tellsItsListenerOfEveryChange() {
+    void notifiesItsListenerOfEveryChange() {
         apply(new GrantLease(1, TTL));
         var events = new ArrayList<String>();
         store.listenToLeases(
@@ -217,7 +217,7 @@ class LeaseTest {
 
     /// One command must not delay all others for long.
     @Test
-    void aLeaseWithManyKeysEndsInSeveralSteps() throws IOException {
+    void aLeaseWithManyKeysIsRevokedInSeveralSteps() throws IOException {
         var several = new LoggedStore(new KvStore(SessionLimits.DEFAULT, 2));
         several.apply(CommandFormat.encode(new GrantLease(7, TTL)));
         for (var key : List.of("a", "b", "c")) {
@@ -259,7 +259,7 @@ class LeaseTest {
     }
 
     @Test
-    void theEndsOfManyLeasesDeleteNoMoreKeysThanThatOfOne() {
+    void revocationsInOneCommandShareTheKeyLimit() {
         var several = new LoggedStore(new KvStore(SessionLimits.DEFAULT, 2));
         for (var id = 1L; id <= 3; id++) {
             several.apply(CommandFormat.encode(new GrantLease(id, TTL)));

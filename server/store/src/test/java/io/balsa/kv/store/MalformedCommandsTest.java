@@ -26,17 +26,17 @@ class MalformedCommandsTest {
     private final LoggedStore store = new LoggedStore(new SessionLimits(3, 3, 2_000));
 
     @Test
-    void nothingAtAllIsMalformed() {
+    void anEmptyEntryIsMalformed() {
         assertRejected(new byte[0], Problem.MALFORMED_COMMAND);
     }
 
     @Test
-    void aCommandFromTheFutureIsCalledUnknown() {
+    void aNewerCommandFormatIsUnknown() {
         assertRejected(new byte[] {3, 1, 1, 1}, Problem.UNKNOWN_FORMAT);
     }
 
     @Test
-    void everyTruncationIsRefusedAndChangesNothing() {
+    void everyTruncationIsRejectedWithoutEffect() {
         for (var seed = 0; seed < 500; seed++) {
             var whole = encoded(seed);
             for (var size = 1; size < whole.length; size++) {
@@ -47,7 +47,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void everyFlippedBitIsAnswered() {
+    void survivesEveryBitFlip() {
         for (var seed = 0; seed < 300; seed++) {
             var bytes = encoded(seed);
             for (var bit = 0; bit < bytes.length * Byte.SIZE; bit++) {
@@ -59,7 +59,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void everyByteInEveryPlaceIsAnswered() {
+    void survivesEveryByteAtEveryPosition() {
         for (var seed = 0; seed < 20; seed++) {
             var bytes = encoded(seed);
             for (var position = 0; position < bytes.length; position++) {
@@ -74,7 +74,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void mutatedCommandsAreAnswered() {
+    void survivesMutatedCommands() {
         var random = new SplittableRandom(1);
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         for (var seed = 0; System.nanoTime() < end; seed++) {
@@ -87,7 +87,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void randomBytesAreAnswered() {
+    void survivesRandomBytes() {
         var random = new SplittableRandom(1);
         for (var i = 0; i < 100_000; i++) {
             var bytes = new byte[random.nextInt(2, 40)];
@@ -100,7 +100,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void transactionsNestedBeyondTheLimitAreRefused() {
+    void transactionsNestedBeyondTheLimitAreRejected() {
         var bytes = new byte[3 + 4 * 100];
         bytes[0] = 2;
         bytes[1] = 3;
@@ -114,7 +114,7 @@ class MalformedCommandsTest {
     }
 
     @Test
-    void aCountThatPromisesMoreThanThereIsIsRefused() {
+    void aCountBeyondTheInputIsRejected() {
         assertRejected(
                 new byte[] {2, 3, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1},
                 Problem.MALFORMED_COMMAND);

@@ -20,7 +20,7 @@ class ModelTest {
 
     @ParameterizedTest(name = "-Dmodel.seed={0}")
     @MethodSource("seeds")
-    void answersLikeTheModel(long seed) {
+    void matchesTheModel(long seed) {
         var random = new RandomCommands(seed);
         var model = new Model();
         var store = create();

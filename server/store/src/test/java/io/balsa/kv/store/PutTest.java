@@ -36,7 +36,7 @@ class PutTest {
     }
 
     @Test
-    void aSecondPutKeepsTheCreateRevisionAndCountsTheVersionUp() {
+    void aSecondPutKeepsTheCreateRevisionAndIncrementsTheVersion() {
         store.put("k", "v1");
         store.put("other", "v");
         store.put("k", "v2");
@@ -53,7 +53,7 @@ class PutTest {
     }
 
     @Test
-    void aKeyThatWasDeletedBeginsANewLife() {
+    void aDeletedKeyStartsANewGeneration() {
         store.put("k", "v1");
         store.put("k", "v2");
         store.delete("k");
@@ -63,7 +63,7 @@ class PutTest {
     }
 
     @Test
-    void answersWithThePreviousPairWhenAsked() {
+    void returnsThePreviousKeyValueOnRequest() {
         assertThat(store.put("k", "v1").previous()).isNull();
         assertThat(store.put("k", "v2").previous())
                 .isEqualTo(new KeyValue(KEY, Bytes.of("v1"), 2, 2, 1));
@@ -79,7 +79,7 @@ class PutTest {
     }
 
     @Test
-    void withoutAValueItKeepsTheOneTheKeyHas() {
+    void aPutWithoutAValueKeepsTheCurrentOne() {
         store.put("k", "v");
         store.apply(new Put(KEY, null, false));
 
@@ -87,14 +87,14 @@ class PutTest {
     }
 
     @Test
-    void withoutAValueItRefusesAKeyThatIsNotThere() {
+    void aPutWithoutAValueRejectsAMissingKey() {
         assertThat(store.apply(new Put(KEY, null, true)))
                 .isEqualTo(new Rejected(1, Problem.KEY_NOT_FOUND));
         assertThat(store.store.revision()).isEqualTo(1);
     }
 
     @Test
-    void anEmptyKeyIsRefusedEvenIfItGotIntoTheLog() {
+    void anEmptyKeyIsRejectedEvenIfItReachedTheLog() {
         assertThat(store.apply(new Put(Bytes.EMPTY, Bytes.of("v"), false)))
                 .isEqualTo(new Rejected(1, Problem.KEY_NOT_PROVIDED));
     }

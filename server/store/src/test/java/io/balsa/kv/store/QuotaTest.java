@@ -52,7 +52,7 @@ class QuotaTest {
     }
 
     @Test
-    void refusesWhatNeedsSpace() {
+    void rejectsCommandsThatNeedSpace() {
         var ifPossible = new Txn(List.of(), List.of(), List.of(put("b")));
 
         assertThat(store.store.isFull()).isTrue();
@@ -65,7 +65,7 @@ class QuotaTest {
     }
 
     @Test
-    void goesOnWithTheRest() {
+    void stillServesOtherRequests() {
         var delete = new DeleteRange(KeyRange.of(Bytes.of("none")), false);
 
         assertThat(store.get("key-0")).isNotNull();
@@ -78,7 +78,7 @@ class QuotaTest {
     }
 
     @Test
-    void takesMoreOnceAKeyIsDeleted() {
+    void acceptsPutsOnceAKeyIsDeleted() {
         store.delete("key-0");
 
         assertThat(store.store.isFull()).isFalse();
@@ -86,7 +86,7 @@ class QuotaTest {
     }
 
     @Test
-    void takesMoreOnceTheQuotaIsHigherOrGone() {
+    void acceptsPutsOnceTheQuotaIsRaisedOrRemoved() {
         store.apply(CommandFormat.encode(new SetQuota(2 * QUOTA)));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
         store.apply(CommandFormat.encode(new SetQuota(1)));
@@ -130,7 +130,7 @@ class QuotaTest {
 
     /// A retry of a put that was applied gets the original response.
     @Test
-    void answersARepeatedPutAsBefore() {
+    void aRetriedPutGetsItsOriginalResponse() {
         store.delete("key-0");
         var serial = new SessionSerial(Bytes.of("client"), 1, true, 0);
         var first = store.apply(put("key-0"), serial);

@@ -55,7 +55,7 @@ class RangeTest {
     }
 
     @Test
-    void anEndOfOneZeroByteIsNoEnd() {
+    void anEndOfOneZeroByteIsUnbounded() {
         assertThat(store.keys(range("b", "\0"))).isEqualTo("b c d");
         assertThat(store.keys(range("\0", "\0"))).isEqualTo("a b c d");
     }
@@ -79,7 +79,7 @@ class RangeTest {
     }
 
     @Test
-    void theLimitCutsAndSaysSoAndTheCountIgnoresIt() {
+    void theLimitTruncatesAndSetsMoreButNotTheCount() {
         var result = store.read(ALL.limited(3));
 
         assertThat(LoggedStore.keys(result)).isEqualTo("a b c");
@@ -100,13 +100,13 @@ class RangeTest {
     }
 
     @Test
-    void countingAnswersWithNoPairsAndIgnoresTheLimit() {
+    void countOnlyReturnsNoKeysAndIgnoresTheLimit() {
         assertThat(store.read(ALL.projected(Projection.COUNT).limited(1)))
                 .isEqualTo(new RangeResult(8, List.of(), false, 4));
     }
 
     @Test
-    void keysAloneComeWithEverythingButTheValue() {
+    void keysOnlyOmitsJustTheValue() {
         var result = store.read(range("a", "").projected(Projection.KEYS));
 
         assertThat(result.keyValues())
@@ -114,7 +114,7 @@ class RangeTest {
     }
 
     @Test
-    void keysAloneAreStillSortedByTheirValues() {
+    void keysOnlyCanStillSortByValue() {
         var byValue = ALL.sorted(SortBy.VALUE, ASCENDING).projected(Projection.KEYS);
 
         assertThat(store.keys(byValue)).isEqualTo("c a d b");
@@ -132,7 +132,7 @@ class RangeTest {
     }
 
     @Test
-    void pairsThatSortAlikeComeInKeyOrderBothWays() {
+    void tiesAreInKeyOrderInBothDirections() {
         assertThat(store.keys(ALL.sorted(SortBy.VERSION, ASCENDING))).isEqualTo("b d c a");
         assertThat(store.keys(ALL.sorted(SortBy.VERSION, DESCENDING))).isEqualTo("a c b d");
     }
@@ -143,7 +143,7 @@ class RangeTest {
     }
 
     @Test
-    void withAnOrderTheLimitCutsAfterSorting() {
+    void withAnOrderTheLimitAppliesAfterSorting() {
         assertThat(store.keys(ALL.sorted(SortBy.MOD_REVISION, DESCENDING).limited(1)))
                 .isEqualTo("c");
         assertThat(store.keys(ALL.sorted(SortBy.KEY, DESCENDING).limited(1))).isEqualTo("d");
@@ -153,7 +153,7 @@ class RangeTest {
     /// etcd fetches `limit + 1` keys to compute `more`, and sorts all of them. Of a, b and c,
     /// created in the order c a b, the first two are therefore c and a.
     @Test
-    void withoutAnOrderTheLimitCutsBeforeSorting() {
+    void withoutAnOrderTheLimitAppliesBeforeSorting() {
         assertThat(store.keys(ALL.sorted(SortBy.CREATE_REVISION, NONE).limited(2)))
                 .isEqualTo("c a");
         assertThat(store.keys(ALL.sorted(SortBy.CREATE_REVISION, NONE).limited(1))).isEqualTo("a");
@@ -180,19 +180,19 @@ class RangeTest {
     }
 
     @Test
-    void readsAtTheCurrentRevisionAndSaysWhichItIs() {
+    void readsAtTheCurrentRevisionAndReportsIt() {
         assertThat(store.read(ALL).revision()).isEqualTo(8);
         assertThat(store.keys(ALL.at(8))).isEqualTo("a b c d");
         assertThat(store.keys(ALL.at(-1))).isEqualTo("a b c d");
     }
 
     @Test
-    void refusesARevisionThatIsNotThereYet() {
+    void rejectsAFutureRevision() {
         assertThat(store.store.read(ALL.at(9))).isEqualTo(new Rejected(8, Problem.FUTURE_REVISION));
     }
 
     @Test
-    void refusesARevisionThatIsCompacted() {
+    void rejectsACompactedRevision() {
         store.apply(CommandFormat.encode(new Command.Compact(7)));
 
         assertThat(store.store.read(ALL.at(7))).isInstanceOf(RangeResult.class);
@@ -200,7 +200,7 @@ class RangeTest {
     }
 
     @Test
-    void refusesAnEmptyKey() {
+    void rejectsAnEmptyKey() {
         assertThat(store.store.read(range("", "z")))
                 .isEqualTo(new Rejected(8, Problem.KEY_NOT_PROVIDED));
     }

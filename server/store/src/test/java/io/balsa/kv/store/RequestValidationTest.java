@@ -27,7 +27,7 @@ class RequestValidationTest {
             new RequestValidation(new KvLimits(100, 20, 50, 4, WorkLimits.DEFAULT));
 
     @Test
-    void whatKeepsToTheRulesHasNoProblem() {
+    void acceptsValidRequests() {
         assertThat(problem(put("k"))).isNull();
         assertThat(problem(new DeleteRange(KeyRange.ALL, true))).isNull();
         assertThat(problem(txn(put("a"), put("b"), delete("c", "")))).isNull();
@@ -35,7 +35,7 @@ class RequestValidationTest {
     }
 
     @Test
-    void anEmptyKeyIsNotProvidedWhereverItIs() {
+    void rejectsAnEmptyKeyAnywhere() {
         var empty = KeyRange.of(Bytes.EMPTY);
         var compare = Compare.absent(Bytes.EMPTY);
 
@@ -90,14 +90,14 @@ class RequestValidationTest {
     }
 
     @Test
-    void transactionsInsideHaveWhatIsLeft() {
+    void nestedTransactionsGetTheRemainingLimit() {
         assertThat(problem(txn(txn(put("a"), put("b"), put("c"))))).isNull();
         assertThat(problem(txn(txn(put("a"), put("b"), put("c"), put("d")))))
                 .isEqualTo(Problem.TOO_MANY_OPERATIONS);
     }
 
     @Test
-    void allTransactionsInsideCountTogether() {
+    void allNestedTransactionsCountTogether() {
         List<Operation> reads = copies(64, RangeQuery.of(KeyRange.ALL));
         var inner = new Txn(List.of(), reads, reads);
 
@@ -139,7 +139,7 @@ class RequestValidationTest {
     }
 
     @Test
-    void transactionsInsideClashWithWhatIsAround() {
+    void nestedTransactionsConflictWithTheirSiblings() {
         assertThat(problem(txn(put("a"), txn(put("a"))))).isEqualTo(Problem.DUPLICATE_KEY);
         assertThat(problem(txn(txn(put("a")), txn(put("a"))))).isEqualTo(Problem.DUPLICATE_KEY);
         assertThat(problem(txn(txn(put("a")), txn(delete("a", "")))))
@@ -148,7 +148,7 @@ class RequestValidationTest {
     }
 
     @Test
-    void theTwoBranchesOfATransactionInsideDoNotClash() {
+    void theTwoBranchesOfANestedTransactionDoNotConflict() {
         var either = new Txn(List.of(), List.of(put("a")), List.of(put("a"), delete("b", "")));
 
         assertThat(problem(txn(either))).isNull();
@@ -156,7 +156,7 @@ class RequestValidationTest {
     }
 
     @Test
-    void theWordsAreThoseThatClientsOfEtcdTest() {
+    void errorMessagesMatchEtcd() {
         assertThat(Problem.KEY_NOT_PROVIDED.message()).isEqualTo("key is not provided");
         assertThat(Problem.KEY_NOT_FOUND.message()).isEqualTo("key not found");
         assertThat(Problem.REQUEST_TOO_LARGE.message()).isEqualTo("request is too large");

@@ -47,7 +47,7 @@ class RocksModelTest extends ModelTest {
     }
 
     @Test
-    void takesPartWithStoresInMemory() throws IOException {
+    void interoperatesWithTheInMemoryEngine() throws IOException {
         for (var seed = 0; seed < 20; seed++) {
             var random = new RandomCommands(seed);
             var memory = new LoggedStore();

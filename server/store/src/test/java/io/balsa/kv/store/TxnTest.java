@@ -43,7 +43,7 @@ class TxnTest {
     }
 
     @Test
-    void compareAndSetAnswersWithWhatIsThereWhenItDoesNot() {
+    void compareAndSetReturnsTheCurrentValueWhenTheCompareFails() {
         var result = compareAndSet(Compare.valueIs(Bytes.of("a"), Bytes.of("9")));
 
         assertThat(result.succeeded()).isFalse();
@@ -109,7 +109,7 @@ class TxnTest {
     }
 
     @Test
-    void twoDeletesMayMeet() {
+    void twoDeletesMayOverlap() {
         assertThat(run(delete("a"), new DeleteRange(KeyRange.ALL, false)).results())
                 .containsExactly(
                         new DeleteResult(4, 1, List.of()), new DeleteResult(4, 1, List.of()));
@@ -144,7 +144,7 @@ class TxnTest {
     }
 
     @Test
-    void ofSeveralProblemsThatOfAPutIsReported() {
+    void theErrorOfAPutTakesPrecedence() {
         var future = RangeQuery.of(KeyRange.ALL).at(77);
 
         assertThat(store.apply(txn(future, new Put(Bytes.of("missing"), null, false))))
@@ -163,7 +163,7 @@ class TxnTest {
     }
 
     @Test
-    void transactionsInsideAreDecidedBeforeAnythingIsWritten() {
+    void nestedComparesAreEvaluatedBeforeAnyWrite() {
         var inner =
                 new Txn(
                         List.of(Compare.valueIs(Bytes.of("a"), Bytes.of("1"))),
@@ -178,7 +178,7 @@ class TxnTest {
     }
 
     @Test
-    void clashingWritesAreRefusedEvenIfTheyGotIntoTheLog() {
+    void conflictingWritesAreRejectedEvenIfTheyReachedTheLog() {
         assertThat(store.apply(txn(put("a", "3"), put("a", "4"))))
                 .isEqualTo(new Rejected(3, Problem.DUPLICATE_KEY));
     }

@@ -51,7 +51,7 @@ class WorkLimitsTest {
     private final KvStore store = filled();
 
     @Test
-    void membersComeToTheSameWhoeverMakesTheAnswerAndWhenever() {
+    void membersAgreeRegardlessOfWhenResponsesAreComputed() {
         var deferred = 0;
         var rejected = 0;
         for (var seed = 0; seed < 100; seed++) {
@@ -97,7 +97,7 @@ class WorkLimitsTest {
     }
 
     @Test
-    void aFewLargeValuesAreNotSortedWhereOthersWait() {
+    void largeValuesAreNotSortedOnTheApplyThread() {
         for (var key : List.of("large/1", "large/2")) {
             apply(new Put(Bytes.of(key), Bytes.of("v".repeat(500_000)), false), WorkLimits.DEFAULT);
         }
@@ -192,7 +192,7 @@ class WorkLimitsTest {
     }
 
     @Test
-    void aTransactionWhoseAnswerWouldBeTooLargeWritesNothing() {
+    void aTransactionWhoseResponseWouldBeTooLargeWritesNothing() {
         var all = RangeQuery.of(KeyRange.ALL);
 
         assertThat(apply(txn(all, 2), new WorkLimits(1 << 20, KEYS * 100)))
@@ -203,7 +203,7 @@ class WorkLimitsTest {
 
     /// Otherwise a 2 KB request could keep every member busy for seconds.
     @Test
-    void aFilterDoesNotHideHowManyKeysAreLookedAt() {
+    void filteredKeysStillCount() {
         var future = new RevisionFilter(new Span(1 << 30, 0), Span.ANY);
         var nothing = RangeQuery.of(KeyRange.ALL).filtered(future).limited(1);
 
@@ -224,14 +224,14 @@ class WorkLimitsTest {
     }
 
     @Test
-    void ofALargeRangeOnlyTheFirstPairsCountThatFitIntoTheLimit() {
+    void onlyKeysUpToTheLimitOfARangeCount() {
         var first = RangeQuery.of(KeyRange.ALL).limited(2);
 
         assertThat(apply(txn(first, 1), new WorkLimits(10, 200))).isInstanceOf(TxnResult.class);
     }
 
     @Test
-    void pairsThatAreDeletedAreAnsweredWithinTheLimitOrStay() {
+    void aDeleteWhoseResponseWouldBeTooLargeDeletesNothing() {
         var limits = new WorkLimits(1, KEYS);
 
         assertThat(apply(new DeleteRange(KeyRange.ALL, true), limits))
@@ -241,7 +241,7 @@ class WorkLimitsTest {
     }
 
     @Test
-    void aReadIsRefusedBeforeItsAnswerIsLarge() {
+    void aReadIsRejectedBeforeItsResponseGrowsTooLarge() {
         var all = RangeQuery.of(KeyRange.ALL);
         var limits = new WorkLimits(1, KEYS * 50);
 
@@ -263,7 +263,7 @@ class WorkLimitsTest {
 
     /// Every member computes and stores it, so it may visit only an eighth of the keys.
     @Test
-    void anAnswerThatIsRememberedCostsMore() {
+    void aResponseStoredInASessionCostsMore() {
         var sessionSerial = new SessionSerial(Bytes.of("s"), 1, true, 0);
         var command =
                 CommandFormat.encode(

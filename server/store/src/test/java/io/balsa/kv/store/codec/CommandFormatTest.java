@@ -109,7 +109,7 @@ class CommandFormatTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackAndMeasuredRight() throws MalformedCommandException {
+    void commandsRoundTripAndMatchTheirSize() throws MalformedCommandException {
         for (var seed = 0; seed < 5_000; seed++) {
             var random = new RandomCommands(seed);
             var command = random.command();
@@ -139,7 +139,7 @@ class CommandFormatTest {
     }
 
     @Test
-    void aCommandOfAnotherVersionIsCalledUnknown() {
+    void anotherFormatVersionIsUnknown() {
         assertThatThrownBy(() -> read("030100026b0276"))
                 .hasMessage(Problem.UNKNOWN_FORMAT.message());
         assertThatThrownBy(() -> read("010100026b0276"))
@@ -147,7 +147,7 @@ class CommandFormatTest {
     }
 
     @Test
-    void noCommandHasASecondForm() {
+    void theEncodingIsCanonical() {
         var rejected =
                 List.of(
                         "020100026b027600", // a byte too many

@@ -25,7 +25,7 @@ class TraceContextTest {
     private final LoggedStore store = new LoggedStore();
 
     @Test
-    void standsBetweenTheKindAndTheSession() {
+    void isEncodedBetweenTheKindAndTheSession() {
         var sessionSerial = new SessionSerial(Bytes.of("s"), 300, true, 299);
 
         assertThat(HexFormat.of().formatHex(traced(PUT, sessionSerial).array()))
@@ -38,7 +38,7 @@ class TraceContextTest {
     }
 
     @Test
-    void isFoundWhereverTheCommandBeginsAndInWhateverOrderItsBufferIsRead() {
+    void isFoundAtAnyBufferPositionAndByteOrder() {
         var command = traced(PUT, null);
         var behind = ByteBuffer.allocate(command.limit() + 3).put(3, command, 0, command.limit());
 
@@ -69,7 +69,7 @@ class TraceContextTest {
     }
 
     @Test
-    void oneThatIsCutOffMakesNoSense() {
+    void aTruncatedContextIsRejected() {
         var whole = traced(PUT, null);
 
         for (var bytes = 2; bytes < 2 + CommandFormat.TRACE_BYTES; bytes++) {

@@ -22,7 +22,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void reportsALeaseWhenItsTimeIsOver() {
+    void reportsALeaseWhenItExpires() {
         clock.onUpdated(lease(1, 1_000));
         clock.onUpdated(lease(2, 500));
 
@@ -35,7 +35,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aRenewalGivesItsFullTimeAgain() {
+    void aRenewalResetsTheTtl() {
         var lease = lease(1, 1_000);
         clock.onUpdated(lease);
         now = 900;
@@ -64,7 +64,7 @@ class LeaseClockTest {
 
     /// Its next keys can be deleted immediately, even by a new leader.
     @Test
-    void aLeaseThatHasEndedIsDueUntilItsKeysAreGone() {
+    void aRevokedLeaseIsDueUntilItsKeysAreDeleted() {
         clock.onUpdated(lease(1, 1_000));
         now = 1_000;
         assertThat(expired()).hasSize(1);
@@ -76,7 +76,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void reportsNoMoreThanIsAskedFor() {
+    void reportsAtMostTheRequestedNumber() {
         for (var id = 1; id <= 5; id++) {
             clock.onUpdated(lease(id, 10));
         }
@@ -104,7 +104,7 @@ class LeaseClockTest {
 
     /// A restarted member replays old entries as if they were new.
     @Test
-    void aRecordedTimeShortensALeaseAndNeverLengthensIt() {
+    void aCheckpointNeverExtendsALease() {
         var lease = lease(1, 600_000);
         clock.onUpdated(lease);
         clock.onUpdated(lease.withRemaining(10_000));
@@ -115,7 +115,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void recordsNowAndThenHowMuchTimeIsLeft() {
+    void checkpointsTheRemainingTtlPeriodically() {
         clock.onUpdated(lease(1, 900_000));
         clock.onUpdated(lease(2, 300_500));
         now = 300_000;

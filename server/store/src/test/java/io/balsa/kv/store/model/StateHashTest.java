@@ -10,7 +10,7 @@ class StateHashTest {
     }
 
     @Test
-    void tellsPairsApart() {
+    void distinguishesKeyValues() {
         var keyValue = keyValue("ab", "c");
 
         assertThat(
@@ -27,7 +27,7 @@ class StateHashTest {
     /// Prints the cost of overwriting a 116-byte key-value. The limit is generous, because the
     /// machine may be busy.
     @Test
-    void costsNextToNothing() {
+    void isCheap() {
         var old = keyValue("a key of 16 byte", "x".repeat(100));
         var next = old.overwritten(old.value(), 8, 0, 0);
         var digest = 0L;

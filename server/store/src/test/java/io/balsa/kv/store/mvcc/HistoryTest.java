@@ -25,7 +25,7 @@ class HistoryTest {
     /// Few keys have long histories, which fill chunks of their own; many keys have short ones.
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 100, 2_000})
-    void findsWhatWasThereAtEachRevision(int keys) {
+    void findsTheVersionsVisibleAtEachRevision(int keys) {
         var random = new SplittableRandom(keys);
         var latest = new TreeMap<Bytes, KeyValue>();
         var compacted = 0L;
@@ -66,7 +66,7 @@ class HistoryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1_000})
-    void whatIsFrozenStaysAsItWas(int keys) {
+    void aFrozenViewDoesNotChange(int keys) {
         for (var revision = 2L; revision <= 5_000; revision++) {
             add(keys, revision);
         }

@@ -58,7 +58,7 @@ class KeyChangeLogTest {
     }
 
     @Test
-    void goesOnAfterACompactionAtTheLastRevision() throws Exception {
+    void continuesAfterACompactionAtTheLastRevision() throws Exception {
         append(2, 1);
         append(3, 1);
         log.compact(3);
@@ -69,7 +69,7 @@ class KeyChangeLogTest {
     }
 
     @Test
-    void refusesWhatIsOutOfOrder() {
+    void rejectsRevisionsOutOfOrder() {
         append(2, 1);
 
         assertThatThrownBy(() -> append(2, 1)).isInstanceOf(IllegalArgumentException.class);
@@ -79,7 +79,7 @@ class KeyChangeLogTest {
     }
 
     @Test
-    void aFrozenLogStaysAsItWas() throws Exception {
+    void aFrozenLogDoesNotChange() throws Exception {
         append(2, 1);
         var only = append(3, 1);
         var frozen = log.freeze();
@@ -92,7 +92,7 @@ class KeyChangeLogTest {
     }
 
     @Test
-    void takesOverARestoredLog() throws Exception {
+    void adoptsARestoredLog() throws Exception {
         append(2, 1);
         var restored = new KeyChangeLog(7, 8);
         var next = changes(9, 1);

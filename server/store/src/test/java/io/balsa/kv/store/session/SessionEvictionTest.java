@@ -67,7 +67,7 @@ class SessionEvictionTest {
     }
 
     @Test
-    void aWriteThatOpensAnEvictedSessionIsRefusedEvenAfterItsTombstoneIsGone() {
+    void aWriteThatOpensAnEvictedSessionIsRejectedEvenAfterItsTombstoneIsGone() {
         var write = opening("", "s", PUT);
         apply(write);
 
@@ -118,7 +118,7 @@ class SessionEvictionTest {
     }
 
     @Test
-    void noWriteIsAppliedTwiceWhateverIsSentAgain() {
+    void noWriteIsAppliedTwiceUnderRandomRetries() {
         var random = new SplittableRandom(1);
         var sent = new ArrayList<Command>();
         var applied = new HashSet<Command>();

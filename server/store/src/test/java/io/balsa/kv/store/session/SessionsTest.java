@@ -19,7 +19,7 @@ class SessionsTest {
     private final LoggedStore store = new LoggedStore(SMALL);
 
     @Test
-    void aCommandSentAgainGetsTheFirstAnswerAndChangesNothing() {
+    void aRetryGetsTheFirstResponseAndChangesNothing() {
         var first = put("a", 1);
         store.put("other", "v");
 
@@ -28,7 +28,7 @@ class SessionsTest {
     }
 
     @Test
-    void theFirstAnswerStandsEvenIfItWasARefusal() {
+    void aRetryGetsTheFirstResponseEvenIfItWasARejection() {
         var missing = new Put(Bytes.of("k"), null, false);
         var sessionSerial = new SessionSerial(Bytes.of("a"), 1, true, 0);
         var first = store.apply(missing, sessionSerial);
@@ -56,7 +56,7 @@ class SessionsTest {
     }
 
     @Test
-    void whatTheClientHasReceivedIsForgottenAndRefused() {
+    void anAcknowledgedSerialIsDiscardedAndRejected() {
         put("a", 1);
         send("a", 2, true, 2);
 
@@ -65,12 +65,12 @@ class SessionsTest {
     }
 
     @Test
-    void aClientThatSaysItHasReceivedTheAnswerItAsksForIsNotBelieved() {
+    void aCommandCannotAcknowledgeItsOwnResponse() {
         assertThat(send("a", 5, true, 99)).isEqualTo(send("a", 5, true, 99));
     }
 
     @Test
-    void ofTooManyAnswersThoseOfTheLowestSerialsAreForgotten() {
+    void evictsTheResponsesWithTheLowestSerials() {
         for (var serial = 1; serial <= 4; serial++) {
             put("a", serial);
         }
@@ -81,7 +81,7 @@ class SessionsTest {
     }
 
     @Test
-    void ofTooManySessionsTheOneUsedLongestAgoIsForgotten() {
+    void evictsTheLeastRecentlyUsedSession() {
         put("a", 1);
         put("b", 1);
         put("a", 2);
@@ -93,7 +93,7 @@ class SessionsTest {
     }
 
     @Test
-    void aSessionThatNobodyOpenedIsUnknown() {
+    void anUnopenedSessionIsUnknown() {
         assertThat(send("a", 1, false, 0)).isEqualTo(rejected(Problem.SESSION_UNKNOWN));
         assertThat(store.store.revision()).isEqualTo(1);
     }

@@ -82,7 +82,7 @@ class MutatedStateTest {
     }
 
     @Test
-    void isReadOrRefused() throws IOException {
+    void isRestoredOrRejected() throws IOException {
         var intact = snapshot();
         new KvStore().restore(new ByteArrayInputStream(intact));
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();

@@ -45,7 +45,7 @@ class PipelineTest {
     }
 
     @Test
-    void leavesTheConsumerAloneWhenItEnds() {
+    void stopsCallingTheConsumerWhenTheSourceFails() {
         var pipeline =
                 Pipeline.of(consumer -> {
                     pass(MANY, consumer);

@@ -107,7 +107,7 @@ public abstract class OrderedStoreContract {
     }
 
     @Test
-    void whatIsFrozenStaysAsItWas() {
+    void aFrozenViewDoesNotChange() {
         var random = new SplittableRandom(6);
         for (var i = 0; i < rounds() / 2; i++) {
             var frozen = store.freeze();
@@ -129,7 +129,7 @@ public abstract class OrderedStoreContract {
     }
 
     @Test
-    void countsWhatIsOldEnough() {
+    void countsKeysUpToARevision() {
         var random = new SplittableRandom(7);
         for (var i = 0; i < 4_000; i++) {
             put(random.nextInt(3_000));

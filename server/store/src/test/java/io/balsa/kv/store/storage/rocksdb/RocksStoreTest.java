@@ -38,7 +38,7 @@ class RocksStoreTest extends OrderedStoreContract {
     }
 
     @Test
-    void isReadByNobodyOnceItIsClosed() {
+    void readsFailAfterClose() {
         var frozen = requireNonNull(keyValues).freeze();
         close();
         assertThatThrownBy(() -> frozen.get(Bytes.of("a"))).hasMessageContaining("closed");
