@@ -1,16 +1,24 @@
 /// The replicated key-value store.
 ///
-/// Start with [Operation], what a client can do with the store, and [KvResult], the results. A
-/// [Command] is what the log contains. `CommandValidation` checks a command before it enters the
-/// log. `CommandFormat` defines its bytes. [KvStore] applies it on every member. Reads do not enter
-/// the log: [RangeQuery] describes a read, and [KvStore#read] answers it.
+/// Start with [KvStore], the state machine. [RequestValidation] checks a request before it is
+/// proposed, and [StoreContent] is the store as a backup sees it. Each subpackage uses only those
+/// listed before it:
 ///
-/// The rules are those of etcd v3: one revision for each command that writes, the whole store at
-/// one revision at any time, and keys in the order of their unsigned bytes.
+/// - `model`: keys, operations and results
+/// - `auth`: users and roles
+/// - `command`, `codec`: the commands in the Raft log, and their encoding
+/// - `lease`: leases and their expiry
+/// - `storage`: the engines for the latest key-values, in memory or in RocksDB
+/// - `mvcc`: revisions, history and compaction
+/// - `txn`: execution of operations
+/// - `session`: deduplication of retried commands
+/// - `snapshot`: full and delta snapshots
 ///
-/// A member's store depends on the log alone. Nothing here reads a clock, uses random numbers, or
-/// depends on an order that differs between runs of Java. No entry, however damaged, makes it
-/// throw.
+/// The semantics are those of etcd v3: one revision per write command, consistent reads of the
+/// whole store at any retained revision, and keys ordered as unsigned bytes.
+///
+/// A member's state depends on the log alone. Applying a command reads no clock, uses no random
+/// numbers, and depends on no iteration order that varies between JVM runs.
 @NullMarked
 package io.balsa.kv.store;
 

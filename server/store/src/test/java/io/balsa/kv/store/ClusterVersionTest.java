@@ -66,7 +66,7 @@ class ClusterVersionTest {
     void aMemberStopsAtAVersionThatItDoesNotSupport() {
         assertThatThrownBy(() -> raise(current, NEXT))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("install the version of Balsa that the others have");
+                .hasMessageContaining("upgrade Balsa on this member");
     }
 
     @Test
@@ -75,6 +75,6 @@ class ClusterVersionTest {
 
         assertThatThrownBy(() -> current.store.restore(snapshot(upgraded)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("install the version of Balsa that the others have");
+                .hasMessageContaining("upgrade Balsa on this member");
     }
 }

@@ -1,5 +1,6 @@
-/// Users, their roles, and what these permit: etcd's model. Everything here is immutable, so any
-/// thread can use it.
+/// Users, roles and permissions, following etcd's model. The state is immutable and thread-safe.
+///
+/// Start with [AuthState].
 @NullMarked
 package io.balsa.kv.store.auth;
 

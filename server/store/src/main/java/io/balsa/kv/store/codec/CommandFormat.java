@@ -35,41 +35,48 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The bytes of a command in the log and between members. The member that proposes a command
-/// encodes it, once.
+/// The encoding of commands in the log and between members. The proposing member encodes a command
+/// once. Brackets mark optional parts.
 ///
-///     command   = version:1 kind:1 trace? once? limits? body
-///                                                     kind + 0x80 says that there is a `once`,
-///                                                     kind + 0x40 that there is a `trace`,
-///                                                     kind + 0x20 that there are `limits`
-///     trace     = trace id:16 span id:8               where spans of the command belong
-///     once      = flags:1 session:bytes serial:number acknowledgedBelow:number
-///                 [seenRevision:number]               flags + 2 says that it is there
-///     limits    = transactionKeysMax:number responseBytesMax:number
-///     compact   = revision:number                     without `once` and `limits`
-///     grant     = id:number ttlMillis:number          this and the next ones likewise
-///     revoke    = id:number
-///     renew     = count:number id:number…
+///     command    = version:1 kind:1 [trace] [session] [limits] body
+///                  flags in kind: 0x40 for trace, 0x80 for session, 0x20 for limits
+///     trace      = traceId:16 spanId:8
+///     session    = flags:1 name:bytes serial:number acknowledgedBelow:number
+///                  [seenRevision:number]                       present if flags has 0x02
+///     limits     = transactionKeysMax:number responseBytesMax:number
+///                  present for a txn, and for a delete of a range that returns its key-values
+///
+/// Bodies that wrap another command, which has no trace of its own:
+///
+///     user       = name:bytes passwordRevision:number kind:1 …  issued by a user
+///     cluster    = kind:1 …                                     issued by the cluster itself
+///
+/// Bodies without `session` and `limits`:
+///
+///     compact    = revision:number
+///     grant      = id:number ttlMillis:number
+///     revoke     = id:number
+///     renew      = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
-///     quota     = bytes:number
-///     refuse    = isRejecting:number                     1 or 0
-///     raise     = version:number                        at least 1
-///     auth      = change:1 text… (key:bytes end:bytes)?  see [AuthChangeFormat]; likewise
-///     user      = name:bytes passwordRevision:number kind:1 …
-///                                                     the command of a user, without `trace`
-///     cluster   = kind:1 …                            a command of the cluster itself, likewise
-///     put       = flags:1 key:bytes value:bytes? lease:number?
-///     delete    = flags:1 key:bytes end:bytes
-///     txn       = count:number compare… count:number operation… count:number operation…
-///     operation = kind:1 body
-///     range     = shape:2 key:bytes end:bytes revision:number
-///                 (min:number max:number)×2 limit:number
-///     compare   = target and relation:1 key:bytes end:bytes operand
-///     bytes     = length:number byte…
-///     number    = zigzag, then 7 bits to a byte, lowest first, no longer than needed
+///     quota      = bytes:number
+///     rejectPuts = isRejecting:number                           1 or 0
+///     raise      = version:number                               at least 1
+///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
 ///
-/// Every command has exactly one form, and every other string of bytes is refused: it has a problem
-/// rather than a meaning that members could differ in.
+/// Operations and primitives:
+///
+///     put        = flags:1 key:bytes [value:bytes] [lease:number]
+///     delete     = flags:1 key:bytes end:bytes
+///     txn        = count:number compare… count:number operation… count:number operation…
+///     operation  = kind:1 body
+///     range      = shape:2 key:bytes end:bytes revision:number
+///                  (min:number max:number)×2 limit:number
+///     compare    = target and relation:1 key:bytes end:bytes operand
+///     bytes      = length:number byte…
+///     number     = zigzag varint of minimal length
+///
+/// The encoding is canonical: every command has exactly one form, and any other byte string is
+/// rejected, so members cannot interpret an entry differently.
 public final class CommandFormat {
 
     static final int VERSION = 2;

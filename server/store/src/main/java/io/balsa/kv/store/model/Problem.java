@@ -25,7 +25,7 @@ public enum Problem {
     LEASE_TTL_TOO_LARGE(Category.OUT_OF_RANGE, "too large lease TTL"),
     FUTURE_REVISION(Category.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
     COMPACTED(Category.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
-    /// Nested more than [Operation.Txn#DEPTH_MAX] deep.
+    /// Nested deeper than [Operation.Txn#DEPTH_MAX].
     TOO_DEEP(Category.INVALID, "transactions are nested too deeply"),
     USER_EMPTY(Category.UNAUTHENTICATED, "user name is empty"),
     USER_EXISTS(Category.CONFLICT, "user name already exists"),

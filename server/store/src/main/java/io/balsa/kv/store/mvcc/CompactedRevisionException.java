@@ -9,8 +9,7 @@ public final class CompactedRevisionException extends Exception {
     CompactedRevisionException(long compactedRevision) {
         super(
                 "revision has been compacted: the oldest available revision is "
-                        + compactedRevision
-                        + " on",
+                        + compactedRevision,
                 null,
                 false,
                 false);

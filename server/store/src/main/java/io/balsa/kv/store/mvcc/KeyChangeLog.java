@@ -63,7 +63,7 @@ public final class KeyChangeLog {
             throw new CompactedRevisionException(now.compactedRevision);
         }
         var found = new ArrayList<RevisionChanges>();
-        var capacity = changesMax;
+        var remaining = changesMax;
         // Read before the blocks, which may grow concurrently.
         var last = now.lastRevision;
         for (var i = now.blockOf(revision); i < now.blocks.length; i++) {
@@ -71,11 +71,11 @@ public final class KeyChangeLog {
             for (var from = block.indexOf(revision); from < block.size; ) {
                 var at = block.revisionAt(from);
                 var end = block.endOf(from);
-                if (at > last || (end - from > capacity && !found.isEmpty())) {
+                if (at > last || (end - from > remaining && !found.isEmpty())) {
                     return found;
                 }
                 found.add(block.changes(from, end));
-                capacity -= end - from;
+                remaining -= end - from;
                 from = end;
             }
         }

@@ -200,7 +200,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     ///
     /// @param keyValues the key-values at the compacted revision
     /// @param replayed the result of each change, starting at revision `changesFrom`
-    public Restoration restore(Revisions revisions, Source keyValues, Source left)
+    public Restoration restore(Revisions revisions, Source keyValues, Source replayed)
             throws IOException {
         leases.clear();
         latest.clear();
@@ -209,7 +209,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         deltas.forget();
         keyValues.forEach(latest::put);
         var restoration = new Restoration(revisions);
-        restoration.redo(left);
+        restoration.redo(replayed);
         return restoration;
     }
 
@@ -227,8 +227,8 @@ public final class MvccStore implements LeaseCommands.Keys {
         /// Replays further changes.
         ///
         /// @param replayed the result of each change
-        public void redo(Source left) throws IOException {
-            left.forEach(keyValue -> {
+        public void redo(Source replayed) throws IOException {
+            replayed.forEach(keyValue -> {
                 if (!changes.isEmpty()
                         && changes.getFirst().keyValue().modRevision() < keyValue.modRevision()) {
                     append(restored);
@@ -299,7 +299,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         }
     }
 
-    /// Frees some compacted history. Returns false when none is left.
+    /// Frees some compacted history. Returns false when none is replayed.
     public boolean freeSome() {
         var isMore = true;
         for (var i = 0; isMore && i < SWEEPS_PER_CALL; i++) {

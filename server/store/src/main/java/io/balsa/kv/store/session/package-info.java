@@ -1,4 +1,4 @@
-/// Remembers answers, so that no command is applied twice.
+/// Client sessions, which store responses so that a retried command is applied only once.
 ///
 /// Start with [Sessions].
 @NullMarked

@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 public final class StateRestoration {
     private StateRestoration() {}
 
-    /// Replaces the content of `store`, and returns what else the snapshot holds.
+    /// Replaces the content of `store` and returns the snapshot's last header.
     ///
     /// @param supportedVersion the highest cluster version to accept
-    /// @param beforePublishing is called before readers of the change log see the new content
-    /// @throws IOException when no store can have written the snapshot. For a delta, the message
-    ///   begins with `SNAPSHOT_INSTALL_DELTA_DECODE` or `SNAPSHOT_INSTALL_DELTA_APPLY_DECODE`
+    /// @param beforePublishing called before readers of the change log see the new content
+    /// @throws IOException if the snapshot is corrupt. For a delta, the message starts with
+    ///   `SNAPSHOT_INSTALL_DELTA_DECODE` or `SNAPSHOT_INSTALL_DELTA_APPLY_DECODE`
     public static StateHeader restore(
             InputStream snapshot,
             MvccStore store,

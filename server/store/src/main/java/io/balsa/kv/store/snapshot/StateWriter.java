@@ -24,12 +24,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// Writes the content of a snapshot: a whole state, or a delta, which follows one. Pairs are in the
-/// order of their keys, and sessions in the order of their use, so equal states have equal bytes.
-/// [StateReader] reads it.
+/// Writes a full snapshot, or a delta that follows one; [StateReader] reads them. Key-values are in
+/// key order and sessions in LRU order, so equal states have equal bytes.
 ///
 ///     state = header
-///             the pairs at revision `compactedRevision`, each: 1 u8, pair; then 0 u8
+///             the key-values at revision `compactedRevision`, each: 1 u8, kv; then 0 u8
 ///             changes
 ///     delta = 'D' u8, the revision that it continues u64, header, changes
 ///
@@ -42,12 +41,12 @@ import java.util.List;
 ///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
 ///               responses u32, each: serial u64, result
 ///     evicted = revision u64, hasLostTombstones u8
-///     changes = what each change left of its key: 1 u8, pair; then 0 u8. Those of a state begin
+///     changes = the result of each change: 1 u8, kv; then 0 u8. Those of a state begin
 ///               with revision `changesFrom`, those of a delta after the one that it continues
-///     pair = key, value, createRevision u64, modRevision u64, version u64, lease u64, place u32
+///     kv = key, value, createRevision u64, modRevision u64, version u64, lease u64, subRevision u32
 ///
-/// Numbers are big-endian; names, keys and values have their length, u32, in front. So each pair is
-/// written once, and reading it back is doing it all again.
+/// Numbers are big-endian; names, keys and values are prefixed with their length (u32). Each
+/// version of a key is written once, and a restore replays the changes on top of the key-values.
 final class StateWriter {
     static final int VERSION = 6;
 

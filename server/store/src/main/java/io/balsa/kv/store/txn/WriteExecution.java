@@ -26,7 +26,7 @@ public final class WriteExecution {
     private final long before;
     private final WriteCheck check;
 
-    /// @param readWeight what a key that is read counts: more where every member makes the answer
+    /// @param readWeight the cost of reading one key; higher if every member computes the response
     public WriteExecution(MvccStore store, WorkLimits limits, int readWeight) {
         this.store = store;
         this.before = store.revision();
