@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.wire.etcd.CompactionRequest;
@@ -68,26 +68,27 @@ public final class AsyncKeys {
 
     private CompletableFuture<KvResponse.Put> put(PutRequest.Builder put) {
         return write(KVGrpc.getPutMethod(), put.setPrevKv(true).build())
-                .thenApply(answer ->
-                        KvResponse.Put.of(answer, KvResponse.Origin.of(answer.getHeader())));
+                .thenApply(response ->
+                        KvResponse.Put.of(response, KvResponse.Origin.of(response.getHeader())));
     }
 
     /// Deletes all keys in a range.
     public CompletableFuture<KvResponse.Deleted> delete(KeyRange keys) {
         var delete = DeleteRangeRequest.newBuilder().setKey(keys.first()).setRangeEnd(keys.end());
         return write(KVGrpc.getDeleteRangeMethod(), delete.build())
-                .thenApply(answer ->
-                        KvResponse.Deleted.of(answer, KvResponse.Origin.of(answer.getHeader())));
+                .thenApply(response ->
+                        KvResponse.Deleted.of(
+                                response, KvResponse.Origin.of(response.getHeader())));
     }
 
     /// Executes a transaction atomically.
     public CompletableFuture<KvResponse.Committed> commit(Transaction transaction) {
-        var request = transaction.onWire();
-        var answer =
+        var request = transaction.toProto();
+        var response =
                 transaction.isReadOnly()
                         ? read(KVGrpc.getTxnMethod(), request, Consistency.LINEARIZABLE)
                         : write(KVGrpc.getTxnMethod(), request);
-        return answer.thenApply(
+        return response.thenApply(
                 done -> KvResponse.Committed.of(done, KvResponse.Origin.of(done.getHeader())));
     }
 
@@ -103,9 +104,9 @@ public final class AsyncKeys {
 
     /// Reads a range at one revision.
     public CompletableFuture<KvResponse.Page> range(RangeQuery query) {
-        return read(KVGrpc.getRangeMethod(), query.onWire(), query.consistency())
-                .thenApply(answer ->
-                        KvResponse.Page.of(answer, KvResponse.Origin.of(answer.getHeader())));
+        return read(KVGrpc.getRangeMethod(), query.toProto(), query.consistency())
+                .thenApply(response ->
+                        KvResponse.Page.of(response, KvResponse.Origin.of(response.getHeader())));
     }
 
     /// Reads the changes of a key since the last compaction, newest first. Not available with etcd.
@@ -117,14 +118,16 @@ public final class AsyncKeys {
                 History.newBuilder()
                         .setKey(key)
                         .setLimit(limit)
-                        .setConsistency(consistency.onWire());
+                        .setConsistency(consistency.toProto());
         var request = ExecuteRequest.newBuilder().setHistory(history).build();
         return read(KVServiceGrpc.getExecuteMethod(), request, consistency)
-                .thenApply(answer -> {
-                    var result = answer.getHistory();
+                .thenApply(response -> {
+                    var result = response.getHistory();
                     return new KvResponse.History(
                             new KvResponse.Origin(
-                                    answer.getMemberId(), answer.getTerm(), answer.getRevision()),
+                                    response.getMemberId(),
+                                    response.getTerm(),
+                                    response.getRevision()),
                             result.getChangesList().stream().map(KeyValue::of).toList(),
                             result.getMore());
                 });
@@ -136,9 +139,10 @@ public final class AsyncKeys {
         var request = CompactionRequest.newBuilder().setRevision(revision).build();
         return callContext
                 .call(
-                        CallRequest.anyone(KVGrpc.getCompactMethod(), request, Repeat.PATIENTLY),
+                        CallRequest.anyMember(
+                                KVGrpc.getCompactMethod(), request, RetryPolicy.IDEMPOTENT),
                         time)
-                .thenApply(answer -> KvResponse.Origin.of(answer.getHeader()))
+                .thenApply(response -> KvResponse.Origin.of(response.getHeader()))
                 .exceptionallyCompose(thrown ->
                         FailureCauses.isCall(thrown, FailureReason.COMPACTED)
                                 ? range(RangeQuery.of(KeyRange.ALL).with(RangeQuery.Content.COUNT))
@@ -177,6 +181,6 @@ public final class AsyncKeys {
     private <Q, A> CompletableFuture<A> read(
             MethodDescriptor<Q, A> method, Q request, Consistency consistency) {
         return callContext.call(
-                new CallRequest<>(method, request, consistency.target(), Repeat.READ), time);
+                new CallRequest<>(method, request, consistency.target(), RetryPolicy.READ), time);
     }
 }

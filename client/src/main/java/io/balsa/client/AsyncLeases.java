@@ -2,7 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.wire.etcd.LeaseGrantRequest;
@@ -62,7 +62,7 @@ public final class AsyncLeases {
                         call(
                                         LeaseServiceGrpc.getGrantMethod(),
                                         GrantLeaseRequest.newBuilder().setTtlMillis(millis).build(),
-                                        Repeat.ONCE)
+                                        RetryPolicy.ONCE)
                                 .thenApply(lease -> granted(lease.getId(), lease.getTtlMillis())),
                 () ->
                         call(
@@ -70,7 +70,7 @@ public final class AsyncLeases {
                                         LeaseGrantRequest.newBuilder()
                                                 .setTTL((millis - 1) / SECOND_MILLIS + 1)
                                                 .build(),
-                                        Repeat.ONCE)
+                                        RetryPolicy.ONCE)
                                 .thenApply(lease ->
                                         granted(lease.getID(), lease.getTTL() * SECOND_MILLIS)));
     }
@@ -118,9 +118,9 @@ public final class AsyncLeases {
     /// not exist.
     public CompletableFuture<Void> revoke(long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        var revocation = call(LeaseGrpc.getLeaseRevokeMethod(), request, Repeat.ONCE);
+        var revocation = call(LeaseGrpc.getLeaseRevokeMethod(), request, RetryPolicy.ONCE);
         renewals.finishBeforeClosing(id, revocation);
-        return revocation.handle((answer, thrown) -> {
+        return revocation.handle((response, thrown) -> {
             if (thrown != null && !isRevokedBefore(FailureCauses.of(thrown))) {
                 throw new CompletionException(FailureCauses.of(thrown));
             }
@@ -145,10 +145,10 @@ public final class AsyncLeases {
 
     private CompletableFuture<Optional<LeaseStatus>> statusInMillis(long id, boolean withKeys) {
         var request = LeaseStatusRequest.newBuilder().setId(id).setKeys(withKeys).build();
-        return call(LeaseServiceGrpc.getStatusMethod(), request, Repeat.READ)
-                .thenApply(answer -> {
-                    var lease = answer.getLease();
-                    return answer.hasLease()
+        return call(LeaseServiceGrpc.getStatusMethod(), request, RetryPolicy.READ)
+                .thenApply(response -> {
+                    var lease = response.getLease();
+                    return response.hasLease()
                             ? Optional.of(
                                     new LeaseStatus(
                                             id,
@@ -161,7 +161,7 @@ public final class AsyncLeases {
 
     private CompletableFuture<Optional<LeaseStatus>> inSeconds(long id, boolean withKeys) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(withKeys).build();
-        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request, Repeat.READ)
+        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request, RetryPolicy.READ)
                 .thenApply(lease ->
                         lease.getTTL() < 0
                                 ? Optional.empty()
@@ -178,13 +178,13 @@ public final class AsyncLeases {
         return call(
                         LeaseGrpc.getLeaseLeasesMethod(),
                         LeaseLeasesRequest.getDefaultInstance(),
-                        Repeat.READ)
-                .thenApply(answer ->
-                        answer.getLeasesList().stream().map(lease -> lease.getID()).toList());
+                        RetryPolicy.READ)
+                .thenApply(response ->
+                        response.getLeasesList().stream().map(lease -> lease.getID()).toList());
     }
 
     private <Q, A> CompletableFuture<A> call(
-            MethodDescriptor<Q, A> method, Q request, Repeat repeat) {
-        return callContext.call(CallRequest.anyone(method, request, repeat), time);
+            MethodDescriptor<Q, A> method, Q request, RetryPolicy retryPolicy) {
+        return callContext.call(CallRequest.anyMember(method, request, retryPolicy), time);
     }
 }

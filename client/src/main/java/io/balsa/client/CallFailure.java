@@ -46,19 +46,21 @@ public final class CallFailure extends RuntimeException {
     ///
     /// @param lastError the most informative error from a member so far; null if there was none
     public static CallFailure timedOut(
-            Duration time, @Nullable CallFailure told, boolean mayHaveHappened) {
+            Duration time, @Nullable CallFailure lastError, boolean mayHaveHappened) {
         return new CallFailure(
                 FailureReason.TIMED_OUT,
                 "timed out after %d ms%s"
-                        .formatted(time.toMillis(), told == null ? "" : "; " + told.getMessage()),
+                        .formatted(
+                                time.toMillis(),
+                                lastError == null ? "" : "; " + lastError.getMessage()),
                 mayHaveHappened,
-                told == null ? null : told.leader,
-                told);
+                lastError == null ? null : lastError.leader,
+                lastError);
     }
 
     /// This failure with the last member contacted.
-    public CallFailure at(Endpoint asked) {
-        return new CallFailure(this, mayHaveHappened, asked);
+    public CallFailure at(Endpoint endpoint) {
+        return new CallFailure(this, mayHaveHappened, endpoint);
     }
 
     /// This failure for a call of which an earlier attempt may have been applied.

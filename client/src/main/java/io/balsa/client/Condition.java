@@ -29,7 +29,7 @@ public final class Condition {
         GREATER,
         LESS;
 
-        private CompareResult onWire() {
+        private CompareResult toProto() {
             return CompareResult.valueOf(name());
         }
     }
@@ -94,10 +94,10 @@ public final class Condition {
         return Compare.newBuilder()
                 .setKey(keys.first())
                 .setRangeEnd(keys.end())
-                .setResult(relation.onWire());
+                .setResult(relation.toProto());
     }
 
-    Compare onWire() {
+    Compare toProto() {
         return compare;
     }
 

@@ -12,7 +12,7 @@ public enum Consistency {
     /// calls this serializable.
     LOCAL;
 
-    io.balsa.wire.v1.Consistency onWire() {
+    io.balsa.wire.v1.Consistency toProto() {
         return switch (this) {
             case LINEARIZABLE -> io.balsa.wire.v1.Consistency.CONSISTENCY_LINEARIZABLE;
             case FOLLOWER -> io.balsa.wire.v1.Consistency.CONSISTENCY_FOLLOWER;
@@ -21,6 +21,6 @@ public enum Consistency {
     }
 
     Target target() {
-        return this == FOLLOWER ? new Target.Followers() : new Target.Anyone();
+        return this == FOLLOWER ? new Target.Followers() : new Target.AnyMember();
     }
 }

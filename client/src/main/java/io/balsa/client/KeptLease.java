@@ -28,18 +28,18 @@ public final class KeptLease implements AutoCloseable {
     private long renewedAt;
     private long ttlNanos;
     private boolean hasBegun;
-    private boolean isOver;
+    private boolean hasEnded;
     private @Nullable CallFailure loss;
-    private LeaseState told = LeaseState.HELD;
-    private boolean isTelling;
+    private LeaseState reported = LeaseState.HELD;
+    private boolean isNotifying;
 
     /// @param timeout the timeout of the first renewal
-    KeptLease(long id, AsyncLeases leases, Duration patience, Consumer<LeaseState> listener) {
+    KeptLease(long id, AsyncLeases leases, Duration timeout, Consumer<LeaseState> listener) {
         this.id = id;
         this.leases = leases;
         this.runtime = leases.runtime();
         this.renewedAt = runtime.nanoTime();
-        this.ttlNanos = patience.toNanos();
+        this.ttlNanos = timeout.toNanos();
         this.listener = listener;
     }
 
@@ -56,7 +56,7 @@ public final class KeptLease implements AutoCloseable {
     /// The current state, by the local clock.
     public synchronized LeaseState state() {
         var age = runtime.nanoTime() - renewedAt;
-        if (isOver || age >= lostAge()) {
+        if (hasEnded || age >= lostAge()) {
             return LeaseState.LOST;
         }
         return age >= doubtAge() ? LeaseState.IN_DOUBT : LeaseState.HELD;
@@ -82,8 +82,8 @@ public final class KeptLease implements AutoCloseable {
     /// Stops renewing the lease without revoking it. It expires unless another client renews it.
     public void stop() {
         synchronized (this) {
-            isOver = true;
-            told = LeaseState.LOST;
+            hasEnded = true;
+            reported = LeaseState.LOST;
         }
         end.complete(null);
     }
@@ -109,8 +109,8 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Whether it is closed, or lost with a known reason.
-    synchronized boolean isOver() {
-        return isOver;
+    synchronized boolean hasEnded() {
+        return hasEnded;
     }
 
     synchronized long ttlNanos() {
@@ -145,36 +145,36 @@ public final class KeptLease implements AutoCloseable {
             hasBegun = true;
         }
         runtime.start(() -> begin.complete(this));
-        tell();
+        notifyListener();
     }
 
     /// Marks the lease as lost, unless it has already ended.
     void lose(CallFailure why) {
         synchronized (this) {
-            if (isOver) {
+            if (hasEnded) {
                 return;
             }
-            isOver = true;
+            hasEnded = true;
             loss = why;
         }
         runtime.start(() -> begin.completeExceptionally(why));
-        tell();
+        notifyListener();
     }
 
     /// Notifies the listener of a state change. A slow listener misses intermediate states, but
     /// never the latest.
-    void tell() {
+    void notifyListener() {
         synchronized (this) {
-            if (isTelling || !hasBegun || (told == state() && loss == null)) {
+            if (isNotifying || !hasBegun || (reported == state() && loss == null)) {
                 return;
             }
-            isTelling = true;
+            isNotifying = true;
         }
-        runtime.start(this::tellAll); // Listeners may block, but must not delay renewals.
+        runtime.start(this::deliverAll); // Listeners may block, but must not delay renewals.
     }
 
-    private void tellAll() {
-        for (var next = untold(); next != null; next = untold()) {
+    private void deliverAll() {
+        for (var next = nextUnreported(); next != null; next = nextUnreported()) {
             try {
                 listener.accept(next);
             } catch (RuntimeException | Error failure) {
@@ -184,15 +184,15 @@ public final class KeptLease implements AutoCloseable {
         }
     }
 
-    private @Nullable LeaseState untold() {
+    private @Nullable LeaseState nextUnreported() {
         CallFailure reason;
         synchronized (this) {
             var now = state();
-            if (now != told) {
-                told = now;
+            if (now != reported) {
+                reported = now;
                 return now;
             }
-            isTelling = false;
+            isNotifying = false;
             reason = loss;
         }
         if (reason != null) {

@@ -28,7 +28,7 @@ public final class KeyFollower implements AutoCloseable {
 
     // The fields below are guarded by this.
     private @Nullable KeyWatch watch;
-    private int failedTries;
+    private int failureCount;
 
     /// Called by one thread at a time. It may block, which delays later changes.
     public interface Listener {
@@ -120,7 +120,7 @@ public final class KeyFollower implements AutoCloseable {
         }
         var next = keys.watch(WatchQuery.of(range).from(copy.revision + 1), listener::onChanges);
         synchronized (this) {
-            failedTries = 0;
+            failureCount = 0;
             watch = next;
         }
         Results.ignore(next.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
@@ -153,7 +153,7 @@ public final class KeyFollower implements AutoCloseable {
 
     private synchronized long pauseNanos() {
         var backoff = callContext.options().backoff();
-        return backoff.nanos(failedTries++, callContext.runtime().random());
+        return backoff.nanos(failureCount++, callContext.runtime().random());
     }
 
     private void fail(Throwable cause) {

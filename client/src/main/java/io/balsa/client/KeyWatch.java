@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /// If its member fails or loses its leader, the watch resumes on another member. It must be
 /// established within the client's timeout. After that, it retries indefinitely.
 public final class KeyWatch implements AutoCloseable {
-    private static final Target ANYONE = new Target.Anyone();
+    private static final Target ANY_MEMBER = new Target.AnyMember();
 
     private final CallContext callContext;
     private final Consumer<KeyChanges> listener;
@@ -37,7 +37,7 @@ public final class KeyWatch implements AutoCloseable {
     private @Nullable ClientCall<WatchRequest, WatchResponse> call;
     private @Nullable StreamObserver<WatchRequest> requests;
     private boolean hasBegun;
-    private int failedTries;
+    private int failureCount;
 
     private KeyWatch(CallContext callContext, WatchQuery query, Consumer<KeyChanges> listener) {
         this.callContext = callContext;
@@ -49,7 +49,7 @@ public final class KeyWatch implements AutoCloseable {
     static KeyWatch start(
             CallContext callContext, WatchQuery query, Consumer<KeyChanges> listener) {
         var watch = new KeyWatch(callContext, query, listener);
-        watch.attempt(callContext.endpointSelector().home());
+        watch.attempt(callContext.endpointSelector().preferred());
         return watch;
     }
 
@@ -111,15 +111,15 @@ public final class KeyWatch implements AutoCloseable {
                         .interceptCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT, channel);
         var responses = new Responses(endpoint);
         requests = ClientCalls.asyncBidiStreamingCall(opened, responses);
-        requests.onNext(WatchRequest.newBuilder().setCreateRequest(rest.onWire()).build());
+        requests.onNext(WatchRequest.newBuilder().setCreateRequest(rest.toProto()).build());
         call = opened;
-        var patience = callContext.options().attemptTimeout().toNanos();
+        var timeout = callContext.options().attemptTimeout().toNanos();
         callContext
                 .runtime()
                 .startAfter(
-                        patience,
+                        timeout,
                         () -> {
-                            if (!responses.hasAnswered) {
+                            if (!responses.hasResponded) {
                                 opened.cancel("timed out", null);
                             }
                         });
@@ -130,11 +130,10 @@ public final class KeyWatch implements AutoCloseable {
     }
 
     /// Advances the resume revision past a delivered response.
-    private synchronized void goOnBehind(WatchResponse response) {
-        if (!response
-                .getCreated()) { // A member may accept a watch and then reject it for lack of
-                                 // capacity.
-            failedTries = 0;
+    private synchronized void advancePast(WatchResponse response) {
+        if (!response.getCreated()) { // A member may accept a watch and then reject it for lack of
+            // capacity.
+            failureCount = 0;
         }
         hasBegun = true;
         var events = response.getEventsCount();
@@ -155,23 +154,23 @@ public final class KeyWatch implements AutoCloseable {
                     new CallFailure(FailureReason.CLOSED, "the client was closed", false));
             return;
         }
-        var next = callContext.endpointSelector().next(ANYONE, endpoint, failure);
+        var next = callContext.endpointSelector().next(ANY_MEMBER, endpoint, failure);
         var delay = delay();
         if (!failure.reason().isTransient() || next == null || isTooLate(delay)) {
             end.completeExceptionally(failure);
         } else if (delay == 0) {
             attempt(next);
         } else {
-            callContext.connections().hurry();
+            callContext.connections().resetBackoff();
             callContext.runtime().startAfter(delay, () -> attempt(next));
         }
     }
 
     /// Zero until all members have been tried.
     private synchronized long delay() {
-        failedTries++;
+        failureCount++;
         var backoff = callContext.options().backoff();
-        return callContext.endpointSelector().pauseNanos(ANYONE, failedTries, backoff);
+        return callContext.endpointSelector().pauseNanos(ANY_MEMBER, failureCount, backoff);
     }
 
     private synchronized boolean isTooLate(long delay) {
@@ -181,7 +180,7 @@ public final class KeyWatch implements AutoCloseable {
 
     private final class Responses implements StreamObserver<WatchResponse> {
         private final Endpoint endpoint;
-        private volatile boolean hasAnswered;
+        private volatile boolean hasResponded;
 
         Responses(Endpoint endpoint) {
             this.endpoint = endpoint;
@@ -189,15 +188,13 @@ public final class KeyWatch implements AutoCloseable {
 
         @Override
         public void onNext(WatchResponse response) {
-            hasAnswered = true;
+            hasResponded = true;
             if (end.isDone()) {
                 return;
             }
             if (response.getCreated() && response.getCancelReason().startsWith("balsa: ")) {
-                cancel(
-                        response
-                                .getCancelReason()); // The member is at capacity, so onError tries
-                                                     // the next one.
+                cancel(response.getCancelReason()); // The member is at capacity, so onError tries
+                // the next one.
                 return;
             }
             if (GrpcFailures.isLoginExpired(response.getCancelReason())) {
@@ -210,12 +207,12 @@ public final class KeyWatch implements AutoCloseable {
                 return;
             }
             if (response.getCreated()) {
-                callContext.endpointSelector().answered(ANYONE, endpoint);
+                callContext.endpointSelector().onSuccess(ANY_MEMBER, endpoint);
             }
             if (!response.getCreated() || rest().startRevision() == 0) {
                 show(response);
             }
-            goOnBehind(response);
+            advancePast(response);
         }
 
         private void show(WatchResponse response) {

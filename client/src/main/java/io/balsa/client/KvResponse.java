@@ -30,11 +30,11 @@ public sealed interface KvResponse {
     ///
     /// @param previous the key-value that was overwritten
     record Put(Origin origin, Optional<KeyValue> previous) implements KvResponse {
-        static Put of(PutResponse answer, Origin origin) {
+        static Put of(PutResponse response, Origin origin) {
             return new Put(
                     origin,
-                    answer.hasPrevKv()
-                            ? Optional.of(KeyValue.of(answer.getPrevKv()))
+                    response.hasPrevKv()
+                            ? Optional.of(KeyValue.of(response.getPrevKv()))
                             : Optional.empty());
         }
     }
@@ -43,8 +43,8 @@ public sealed interface KvResponse {
     ///
     /// @param count the number of deleted keys
     record Deleted(Origin origin, long count) implements KvResponse {
-        static Deleted of(DeleteRangeResponse answer, Origin origin) {
-            return new Deleted(origin, answer.getDeleted());
+        static Deleted of(DeleteRangeResponse response, Origin origin) {
+            return new Deleted(origin, response.getDeleted());
         }
     }
 
@@ -55,12 +55,12 @@ public sealed interface KvResponse {
     /// @param count the number of keys in the range, regardless of the limit
     record Page(Origin origin, List<KeyValue> keyValues, boolean more, long count)
             implements KvResponse {
-        static Page of(RangeResponse answer, Origin origin) {
+        static Page of(RangeResponse response, Origin origin) {
             return new Page(
                     origin,
-                    answer.getKvsList().stream().map(KeyValue::of).toList(),
-                    answer.getMore(),
-                    answer.getCount());
+                    response.getKvsList().stream().map(KeyValue::of).toList(),
+                    response.getMore(),
+                    response.getCount());
         }
 
         /// The first key-value; empty if there is none.
@@ -75,19 +75,20 @@ public sealed interface KvResponse {
     /// @param results one for each executed operation, in order
     record Committed(Origin origin, boolean succeeded, List<KvResponse> results)
             implements KvResponse {
-        static Committed of(TxnResponse answer, Origin origin) {
+        static Committed of(TxnResponse response, Origin origin) {
             return new Committed(
                     origin,
-                    answer.getSucceeded(),
-                    answer.getResponsesList().stream().map(step -> step(step, origin)).toList());
+                    response.getSucceeded(),
+                    response.getResponsesList().stream().map(step -> step(step, origin)).toList());
         }
 
-        private static KvResponse step(ResponseOp answer, Origin origin) {
-            return switch (answer.getResponseCase()) {
-                case RESPONSE_PUT -> Put.of(answer.getResponsePut(), origin);
-                case RESPONSE_DELETE_RANGE -> Deleted.of(answer.getResponseDeleteRange(), origin);
-                case RESPONSE_TXN -> Committed.of(answer.getResponseTxn(), origin);
-                case RESPONSE_RANGE, RESPONSE_NOT_SET -> Page.of(answer.getResponseRange(), origin);
+        private static KvResponse step(ResponseOp response, Origin origin) {
+            return switch (response.getResponseCase()) {
+                case RESPONSE_PUT -> Put.of(response.getResponsePut(), origin);
+                case RESPONSE_DELETE_RANGE -> Deleted.of(response.getResponseDeleteRange(), origin);
+                case RESPONSE_TXN -> Committed.of(response.getResponseTxn(), origin);
+                case RESPONSE_RANGE, RESPONSE_NOT_SET ->
+                        Page.of(response.getResponseRange(), origin);
             };
         }
 

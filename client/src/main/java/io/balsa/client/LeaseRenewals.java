@@ -33,12 +33,12 @@ import java.util.concurrent.TimeoutException;
 /// leave time to try four members before a lease is lost. While there are leases, a timer task runs
 /// whenever a renewal or a state change is due.
 final class LeaseRenewals {
-    private static final Target ANYONE = new Target.Anyone();
+    private static final Target ANY_MEMBER = new Target.AnyMember();
 
     /// Leases that are due soon are batched with those that are due now.
     private static final int SOON_SHARE = 30;
 
-    private static final int ANSWER_SHARE = 6;
+    private static final int TIMEOUT_SHARE = 6;
 
     private static final long FINISH_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
@@ -51,12 +51,12 @@ final class LeaseRenewals {
     private boolean isWoken;
 
     /// When the next check is scheduled; null if none is.
-    private @Nullable Long nextLook;
+    private @Nullable Long nextCheck;
 
     private @Nullable Stream stream;
     private @Nullable Endpoint next;
     private @Nullable CallFailure lastFailure;
-    private int failedTries;
+    private int failureCount;
     private long retryAt;
 
     LeaseRenewals(CallContext callContext) {
@@ -67,7 +67,7 @@ final class LeaseRenewals {
 
     synchronized void add(KeptLease lease) {
         leases.add(lease);
-        Results.ignore(lease.end().whenComplete((answer, failure) -> wake()));
+        Results.ignore(lease.end().whenComplete((response, failure) -> wake()));
         wake();
     }
 
@@ -75,7 +75,7 @@ final class LeaseRenewals {
     /// closed immediately.
     void finishBeforeClosing(long lease, CompletableFuture<?> revocation) {
         revocations.put(lease, revocation);
-        Results.ignore(revocation.whenComplete((answer, thrown) -> revocations.remove(lease)));
+        Results.ignore(revocation.whenComplete((response, thrown) -> revocations.remove(lease)));
     }
 
     /// Waits briefly for the revocations in flight.
@@ -84,9 +84,9 @@ final class LeaseRenewals {
                 CompletableFuture.allOf(revocations.values().toArray(CompletableFuture<?>[]::new));
         try {
             Results.ignore(all.exceptionally(thrown -> null).get(FINISH_NANOS_MAX, NANOSECONDS));
-        } catch (TimeoutException | ExecutionException nobodyAnswers) {
+        } catch (TimeoutException | ExecutionException timedOut) {
             // The leases are left to expire.
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -95,89 +95,89 @@ final class LeaseRenewals {
     synchronized void close() {
         var closed = new CallFailure(FailureReason.CLOSED, "the client was closed", false);
         leases.forEach(lease -> lease.lose(closed));
-        leaveStream();
+        closeStream();
         wake();
     }
 
     private synchronized void wake() {
         if (!isWoken) {
             isWoken = true;
-            runtime.start(this::look);
+            runtime.start(this::check);
         }
     }
 
-    private synchronized void look() {
+    private synchronized void check() {
         isWoken = false;
-        var nanos = turn();
+        var nanos = runDue();
         if (leases.isEmpty()) {
-            leaveStream();
+            closeStream();
         } else {
-            lookAfter(nanos);
+            checkAfter(nanos);
         }
     }
 
     /// If an earlier check is already scheduled, it will reschedule when it runs.
-    private void lookAfter(long nanos) {
+    private void checkAfter(long nanos) {
         var at = runtime.nanoTime() + nanos;
-        if (nextLook == null || at - nextLook < 0) {
-            nextLook = at;
-            runtime.startAfter(nanos, () -> lookAt(at));
+        if (nextCheck == null || at - nextCheck < 0) {
+            nextCheck = at;
+            runtime.startAfter(nanos, () -> checkAt(at));
         }
     }
 
     /// Does nothing if an earlier check has superseded this one.
-    private synchronized void lookAt(long at) {
-        if (nextLook != null && nextLook == at) {
-            nextLook = null;
-            look();
+    private synchronized void checkAt(long at) {
+        if (nextCheck != null && nextCheck == at) {
+            nextCheck = null;
+            check();
         }
     }
 
     /// Does what is due. Returns the time until something is due again.
-    private long turn() {
+    private long runDue() {
         for (var lease : leases) {
             if (lease.state() == LeaseState.LOST) {
-                lose(lease, late(lease));
+                lose(lease, notRenewed(lease));
             }
-            lease.tell();
+            lease.notifyListener();
         }
-        leases.removeIf(KeptLease::isOver);
-        var patience = patience();
-        if (stream != null && stream.nanosUntilLate(patience) <= 0) {
+        leases.removeIf(KeptLease::hasEnded);
+        var renewalTimeout = renewalTimeout();
+        if (stream != null && stream.nanosUntilTimeout(renewalTimeout) <= 0) {
             stream.onError(Status.DEADLINE_EXCEEDED.asException());
         }
         if (retryAt - runtime.nanoTime() <= 0 && leases.stream().anyMatch(this::isDue)) {
             renew();
         }
-        return nanosUntilNextTurn(patience);
+        return nanosUntilNextCheck(renewalTimeout);
     }
 
-    private long nanosUntilNextTurn(long patience) {
+    private long nanosUntilNextCheck(long renewalTimeout) {
         var nanos = Long.MAX_VALUE;
         for (var lease : leases) {
             nanos = Math.min(nanos, lease.nanosUntilChange());
-            if (!isAsked(lease)) {
+            if (!isInFlight(lease)) {
                 var retry = retryAt - runtime.nanoTime();
                 nanos = Math.min(nanos, Math.max(lease.nanosUntilRenewal(), retry));
             }
         }
-        return stream == null ? nanos : Math.min(nanos, stream.nanosUntilLate(patience));
+        return stream == null ? nanos : Math.min(nanos, stream.nanosUntilTimeout(renewalTimeout));
     }
 
     /// The timeout of a renewal, which also caps the backoff between rounds.
-    private long patience() {
+    private long renewalTimeout() {
         var attempt = callContext.options().attemptTimeout().toNanos();
         return leases.stream()
-                .mapToLong(lease -> lease.ttlNanos() / ANSWER_SHARE)
+                .mapToLong(lease -> lease.ttlNanos() / TIMEOUT_SHARE)
                 .reduce(attempt, Math::min);
     }
 
     private boolean isDue(KeptLease lease) {
-        return !isAsked(lease) && lease.nanosUntilRenewal() <= 0;
+        return !isInFlight(lease) && lease.nanosUntilRenewal() <= 0;
     }
 
-    private boolean isAsked(KeptLease lease) {
-        return stream != null && stream.isAsked(lease);
+    private boolean isInFlight(KeptLease lease) {
+        return stream != null && stream.isInFlight(lease);
     }
 
     private void renew() {
@@ -185,7 +185,7 @@ final class LeaseRenewals {
             var open = stream == null ? open() : stream;
             stream = open;
             leases.stream()
-                    .filter(lease -> !isAsked(lease))
+                    .filter(lease -> !isInFlight(lease))
                     .filter(lease -> lease.nanosUntilRenewal() <= lease.ttlNanos() / SOON_SHARE)
                     .forEach(open::renew);
         } catch (CallFailure closed) {
@@ -194,11 +194,11 @@ final class LeaseRenewals {
     }
 
     private Stream open() {
-        return new Stream(next == null ? callContext.endpointSelector().home() : next);
+        return new Stream(next == null ? callContext.endpointSelector().preferred() : next);
     }
 
     /// Half-closes the stream. The member still responds to the renewals in flight.
-    private void leaveStream() {
+    private void closeStream() {
         var left = stream;
         stream = null;
         if (left != null && !callContext.connections().isClosed()) {
@@ -214,27 +214,27 @@ final class LeaseRenewals {
         if (callContext.connections().isClosed()) {
             close();
         }
-        leaveStream();
+        closeStream();
         lastFailure = failure;
-        next = callContext.endpointSelector().next(ANYONE, failed.endpoint, failure);
-        failedTries++;
+        next = callContext.endpointSelector().next(ANY_MEMBER, failed.endpoint, failure);
+        failureCount++;
         var backoff = callContext.options().backoff();
-        var delay = callContext.endpointSelector().pauseNanos(ANYONE, failedTries, backoff);
+        var delay = callContext.endpointSelector().pauseNanos(ANY_MEMBER, failureCount, backoff);
         if (delay > 0) {
-            retryAt = runtime.nanoTime() + Math.min(delay, patience());
-            callContext.connections().hurry();
+            retryAt = runtime.nanoTime() + Math.min(delay, renewalTimeout());
+            callContext.connections().resetBackoff();
         }
         wake();
     }
 
     private void lose(KeptLease lease, CallFailure why) {
-        if (!lease.isOver()) {
+        if (!lease.hasEnded()) {
             callContext.log().onLeaseLost(why);
             lease.lose(why);
         }
     }
 
-    private CallFailure late(KeptLease lease) {
+    private CallFailure notRenewed(KeptLease lease) {
         var why = lastFailure == null ? "" : "; " + lastFailure.getMessage();
         return new CallFailure(
                 FailureReason.TIMED_OUT,
@@ -260,7 +260,7 @@ final class LeaseRenewals {
         private final StreamObserver<LeaseKeepAliveRequest> requests;
 
         /// Renewals in flight by lease id, oldest first.
-        private final Map<Long, Renewal> asked = new LinkedHashMap<>();
+        private final Map<Long, Renewal> inFlight = new LinkedHashMap<>();
 
         Stream(Endpoint endpoint) {
             this.endpoint = endpoint;
@@ -269,31 +269,33 @@ final class LeaseRenewals {
             this.requests = ClientCalls.asyncBidiStreamingCall(call, this);
         }
 
-        boolean isAsked(KeptLease lease) {
-            var renewal = asked.get(lease.id());
+        boolean isInFlight(KeptLease lease) {
+            var renewal = inFlight.get(lease.id());
             return renewal != null && renewal.leases().contains(lease);
         }
 
         void renew(KeptLease due) {
-            var renewal = asked.get(due.id());
+            var renewal = inFlight.get(due.id());
             if (renewal == null) {
                 renewal = new Renewal(runtime.nanoTime(), new LinkedHashSet<>());
-                asked.put(due.id(), renewal);
+                inFlight.put(due.id(), renewal);
                 requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(due.id()).build());
             }
             renewal.leases().add(due);
         }
 
-        long nanosUntilLate(long patience) {
-            return asked.isEmpty()
+        long nanosUntilTimeout(long renewalTimeout) {
+            return inFlight.isEmpty()
                     ? Long.MAX_VALUE
-                    : asked.values().iterator().next().sentAt() + patience - runtime.nanoTime();
+                    : inFlight.values().iterator().next().sentAt()
+                            + renewalTimeout
+                            - runtime.nanoTime();
         }
 
         @Override
         public void onNext(LeaseKeepAliveResponse response) {
             synchronized (LeaseRenewals.this) {
-                var renewal = asked.remove(response.getID());
+                var renewal = inFlight.remove(response.getID());
                 if (renewal == null) {
                     return;
                 }
@@ -305,9 +307,9 @@ final class LeaseRenewals {
                     }
                 }
                 if (this == stream) {
-                    failedTries = 0;
+                    failureCount = 0;
                     lastFailure = null;
-                    callContext.endpointSelector().answered(ANYONE, endpoint);
+                    callContext.endpointSelector().onSuccess(ANY_MEMBER, endpoint);
                 }
             }
         }

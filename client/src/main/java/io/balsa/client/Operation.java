@@ -51,15 +51,15 @@ public final class Operation {
 
     /// Reads a range.
     public static Operation range(RangeQuery query) {
-        return new Operation(RequestOp.newBuilder().setRequestRange(query.onWire()));
+        return new Operation(RequestOp.newBuilder().setRequestRange(query.toProto()));
     }
 
     /// Executes a nested transaction.
     public static Operation transaction(Transaction inner) {
-        return new Operation(RequestOp.newBuilder().setRequestTxn(inner.onWire()));
+        return new Operation(RequestOp.newBuilder().setRequestTxn(inner.toProto()));
     }
 
-    RequestOp onWire() {
+    RequestOp toProto() {
         return request;
     }
 

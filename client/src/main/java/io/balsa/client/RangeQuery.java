@@ -112,7 +112,7 @@ public final class RangeQuery {
         return consistency;
     }
 
-    RangeRequest onWire() {
+    RangeRequest toProto() {
         return request.toBuilder().setSerializable(consistency == Consistency.LOCAL).build();
     }
 }

@@ -24,7 +24,7 @@ public final class Transaction {
     public static Transaction when(Condition... all) {
         var request = TxnRequest.newBuilder();
         for (var condition : all) {
-            request.addCompare(condition.onWire());
+            request.addCompare(condition.toProto());
         }
         return new Transaction(request);
     }
@@ -38,7 +38,7 @@ public final class Transaction {
     public Transaction then(Operation... steps) {
         var more = request.toBuilder();
         for (var step : steps) {
-            more.addSuccess(step.onWire());
+            more.addSuccess(step.toProto());
         }
         return new Transaction(more);
     }
@@ -47,12 +47,12 @@ public final class Transaction {
     public Transaction otherwise(Operation... steps) {
         var more = request.toBuilder();
         for (var step : steps) {
-            more.addFailure(step.onWire());
+            more.addFailure(step.toProto());
         }
         return new Transaction(more);
     }
 
-    TxnRequest onWire() {
+    TxnRequest toProto() {
         return request;
     }
 

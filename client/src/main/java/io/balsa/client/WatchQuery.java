@@ -30,7 +30,7 @@ public record WatchQuery(KeyRange keys, long startRevision, Content content) {
         return new WatchQuery(keys, startRevision, Content.CHANGE_AND_PREVIOUS);
     }
 
-    WatchCreateRequest onWire() {
+    WatchCreateRequest toProto() {
         return WatchCreateRequest.newBuilder()
                 .setKey(keys.first())
                 .setRangeEnd(keys.end())

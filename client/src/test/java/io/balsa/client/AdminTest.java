@@ -27,14 +27,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 class AdminTest {
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     /// The client asks the last member first, which leads here only after a transfer.
     @Test
     void growsAndShrinksAGroupThroughTheMemberThatDoesNotLead() throws Exception {
-        var servers = group.threeUnbootstrapped();
-        var first = LiveGroup.endpointOf(servers.getFirst());
-        var admin = group.client(servers.reversed()).admin();
+        var servers = cluster.threeUnbootstrapped();
+        var first = LiveCluster.endpointOf(servers.getFirst());
+        var admin = cluster.client(servers.reversed()).admin();
         assertThat(admin.status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
 
         admin.init(first, List.of());
@@ -55,7 +55,7 @@ class AdminTest {
                         .build();
         assertThat(voters(admin.changeMembership(three))).containsExactly(1L, 2L, 3L);
         admin.transfer(2);
-        assertThat(LiveGroup.leader(servers)).isSameAs(servers.get(1));
+        assertThat(LiveCluster.leader(servers)).isSameAs(servers.get(1));
         var removed = admin.remove(RemoveRequest.newBuilder().addMembers(3).build());
         assertThat(voters(removed)).containsExactly(1L, 2L);
         assertThat(removed.getRetiredList()).containsExactly(3L);
@@ -64,11 +64,11 @@ class AdminTest {
 
     @Test
     void findsTheNextLeaderWhenTheOldOneIsGone() throws Exception {
-        var servers = group.three();
-        var leader = LiveGroup.leader(servers);
+        var servers = cluster.three();
+        var leader = LiveCluster.leader(servers);
         var order = new ArrayList<>(List.of(leader));
-        order.addAll(LiveGroup.without(leader, servers));
-        var admin = group.client(order).admin();
+        order.addAll(LiveCluster.without(leader, servers));
+        var admin = cluster.client(order).admin();
         var gone = leader.state().member().value();
         admin.promote(PromoteRequest.newBuilder().addLearners(gone).build());
 
@@ -84,9 +84,9 @@ class AdminTest {
         try (var hanging = new HangingLeader()) {
             var options =
                     ClientOptions.of(hanging.endpoint())
-                            .withTimeout(LiveGroup.PATIENCE)
+                            .withTimeout(LiveCluster.PATIENCE)
                             .withAttemptTimeout(Duration.ofMillis(200));
-            var admin = group.client(options).admin();
+            var admin = cluster.client(options).admin();
             admin.status(Endpoint.parse(hanging.endpoint())); // It is connected.
 
             var membership =
@@ -100,8 +100,8 @@ class AdminTest {
 
     @Test
     void changesOnlyTheMembershipThatIsExpected() throws Exception {
-        var servers = group.three();
-        var admin = group.client(servers).admin();
+        var servers = cluster.three();
+        var admin = cluster.client(servers).admin();
         var request =
                 RemoveRequest.newBuilder()
                         .addMembers(3)
@@ -113,18 +113,18 @@ class AdminTest {
         assertThat(failure.reason()).isEqualTo(FailureReason.CHANGE_REJECTED);
         assertThat(failure.mayHaveHappened()).isFalse();
         assertThat(failure.leader().orElseThrow().getId())
-                .isEqualTo(LiveGroup.leader(servers).state().member().value());
+                .isEqualTo(LiveCluster.leader(servers).state().member().value());
     }
 
     @Test
     void foundsAGroupOnlyOnce() throws Exception {
-        var server = group.alone();
-        var admin = group.client(List.of(server)).admin();
+        var server = cluster.alone();
+        var admin = cluster.client(List.of(server)).admin();
 
         var failure =
                 catchThrowableOfType(
                         CallFailure.class,
-                        () -> admin.init(LiveGroup.endpointOf(server), List.of()));
+                        () -> admin.init(LiveCluster.endpointOf(server), List.of()));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.ALREADY_INITIALIZED);
         assertThat(failure.mayHaveHappened()).isFalse();
@@ -132,9 +132,9 @@ class AdminTest {
 
     @Test
     void saysAtOnceThatAMemberIsDown() throws Exception {
-        var server = group.alone();
-        var endpoint = LiveGroup.endpointOf(server);
-        var admin = group.client(List.of(server)).admin().withTimeout(Duration.ofHours(1));
+        var server = cluster.alone();
+        var endpoint = LiveCluster.endpointOf(server);
+        var admin = cluster.client(List.of(server)).admin().withTimeout(Duration.ofHours(1));
         server.close();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> admin.status(endpoint));
@@ -147,11 +147,11 @@ class AdminTest {
     /// gRPC alone would wait longer after each failure, in the end for minutes.
     @Test
     void connectsAgainWheneverTheStateOfALostMemberIsAskedFor() throws Exception {
-        try (var port = new HangUpPort()) {
+        try (var port = new ClosingPort()) {
             var options = ClientOptions.of(port.endpoint());
             var lost = Endpoint.parse(port.endpoint());
-            var admin = group.client(options).admin();
-            var watches = group.client(options).asyncAdmin();
+            var admin = cluster.client(options).admin();
+            var watches = cluster.client(options).asyncAdmin();
 
             port.awaitConnections(() ->
                     assertThatThrownBy(() -> admin.status(lost)).isInstanceOf(CallFailure.class));
@@ -163,10 +163,11 @@ class AdminTest {
 
     @Test
     void watchesAMemberUntilItEnds() throws Exception {
-        var server = group.alone();
-        var client = group.client(List.of(server));
+        var server = cluster.alone();
+        var client = cluster.client(List.of(server));
         var seen = new LinkedBlockingQueue<MemberStatus>();
-        var watch = group.keep(client.asyncAdmin().watch(LiveGroup.endpointOf(server), seen::add));
+        var watch =
+                cluster.keep(client.asyncAdmin().watch(LiveCluster.endpointOf(server), seen::add));
         var before = next(seen).getLastEntry().getIndex();
 
         client.keys().put("k", "v");
@@ -183,10 +184,10 @@ class AdminTest {
 
     @Test
     void endsAWatchThatIsClosed() throws Exception {
-        var server = group.alone();
-        var client = group.client(List.of(server));
+        var server = cluster.alone();
+        var client = cluster.client(List.of(server));
         var seen = new LinkedBlockingQueue<MemberStatus>();
-        var watch = client.asyncAdmin().watch(LiveGroup.endpointOf(server), seen::add);
+        var watch = client.asyncAdmin().watch(LiveCluster.endpointOf(server), seen::add);
         next(seen);
 
         watch.close();

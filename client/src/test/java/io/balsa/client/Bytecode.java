@@ -38,9 +38,9 @@ final class Bytecode {
         }
     }
 
-    private static List<ClassModel> below(Path folder) throws IOException {
+    private static List<ClassModel> below(Path directory) throws IOException {
         var classes = new ArrayList<ClassModel>();
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 classes.add(ClassFile.of().parse(file));
             }

@@ -27,15 +27,15 @@ class ClosedWorldTest {
                     "src/main/resources/META-INF/native-image",
                     "io.balsa/balsa-client-libraries/reflect-config.json");
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
-    void theMetadataHasAllThatTheLibrariesFindByName(@TempDir Path folder) throws Exception {
+    void theMetadataHasAllThatTheLibrariesFindByName(@TempDir Path directory) throws Exception {
         var authority = TestAuthority.named("ours");
-        authority.write(folder.resolve("ca.pem"));
-        var own = authority.issue("server").write(folder, "server");
+        authority.write(directory.resolve("ca.pem"));
+        var own = authority.issue("server").write(directory, "server");
         var secured =
-                group.alone(
+                cluster.alone(
                         Map.of(
                                 "tls.cert_file",
                                 own.certificate().toString(),
@@ -45,9 +45,9 @@ class ClosedWorldTest {
                 "%s %s %s \"%s\""
                         .formatted(
                                 ClosedWorldProgram.class.getName(),
-                                group.alone().clientAddress(),
+                                cluster.alone().clientAddress(),
                                 secured.clientAddress(),
-                                folder.resolve("ca.pem"));
+                                directory.resolve("ca.pem"));
 
         // Netty brings its own, and SLF4J needs none.
         var found =

@@ -36,29 +36,31 @@ import java.util.stream.Stream;
 class EtcdContractTest {
     private static final Duration TTL = Duration.ofSeconds(20);
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     private BalsaClient client(ServerKind kind) throws Exception {
-        return group.client(ClientOptions.of(kind.start(group)).withTimeout(LiveGroup.PATIENCE));
+        return cluster.client(
+                ClientOptions.of(kind.start(cluster)).withTimeout(LiveCluster.PATIENCE));
     }
 
     /// etcd would apply it twice. `ExactlyOnceTest` shows what happens with Balsa.
     @Test
     void doesNotRepeatAWriteWhoseAnswerFromEtcdWasLost() throws Exception {
-        var etcd = ServerKind.ETCD.start(group);
-        var lossy = group.keep(new FaultProxy());
+        var etcd = ServerKind.ETCD.start(cluster);
+        var lossy = cluster.keep(new FaultProxy());
         lossy.forwardTo(Endpoint.parse(etcd).port());
-        var direct = group.client(ClientOptions.of(etcd).withTimeout(LiveGroup.PATIENCE)).keys();
+        var direct =
+                cluster.client(ClientOptions.of(etcd).withTimeout(LiveCluster.PATIENCE)).keys();
         var both =
                 ClientOptions.of("127.0.0.1:" + lossy.port(), etcd)
-                        .withTimeout(LiveGroup.PATIENCE)
-                        .withAttemptTimeout(LiveGroup.PATIENCE);
-        var client = group.client(both);
+                        .withTimeout(LiveCluster.PATIENCE)
+                        .withAttemptTimeout(LiveCluster.PATIENCE);
+        var client = cluster.client(both);
         client.keys().put("a", "1");
 
         lossy.dropResponses();
         var write = client.asyncKeys().put("a", "2");
-        LiveGroup.await(() -> direct.text("a").orElseThrow().equals("2"));
+        LiveCluster.await(() -> direct.text("a").orElseThrow().equals("2"));
         lossy.close();
 
         assertThatThrownBy(write::join)
@@ -175,14 +177,14 @@ class EtcdContractTest {
         assertThat(client.leases().list()).containsExactly(lease.id());
 
         var end = System.nanoTime() + 2 * status.ttl().toNanos();
-        LiveGroup.await(() -> System.nanoTime() > end);
+        LiveCluster.await(() -> System.nanoTime() > end);
         if (client.keys().text("a").isEmpty()) { // This machine may have paused for that long.
             assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         }
         var isLost = lease.state() == LeaseState.LOST;
         lease.close();
         if (isLost) { // Then it is not revoked, but ends by itself.
-            LiveGroup.await(() -> client.keys().text("a").isEmpty());
+            LiveCluster.await(() -> client.keys().text("a").isEmpty());
         }
         assertThat(client.keys().text("a")).isEmpty();
         assertThat(client.leases().status(lease.id(), false)).isEmpty();
@@ -221,7 +223,7 @@ class EtcdContractTest {
         }
 
         var shown = new CompletableFuture<KeyChanges>();
-        group.keep(keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), shown::complete));
+        cluster.keep(keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), shown::complete));
 
         var first = shown.get(60, TimeUnit.SECONDS);
         assertThat(first.revision()).isEqualTo(first.changes().getLast().current().modRevision());
@@ -298,15 +300,15 @@ class EtcdContractTest {
         users.enable();
 
         var endpoint = client.callContext().options().endpoints().get(0).toString();
-        var options = ClientOptions.of(endpoint).withTimeout(LiveGroup.PATIENCE);
-        var allowed = group.client(options.withLogin(root)).keys();
+        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.PATIENCE);
+        var allowed = cluster.client(options.withLogin(root)).keys();
         allowed.put("a", "1");
-        var restricted = group.client(options.withLogin(reader)).keys();
+        var restricted = cluster.client(options.withLogin(reader)).keys();
         assertThat(restricted.text("a")).contains("1");
         assertThat(reason(() -> restricted.put("a", "2")))
                 .isEqualTo(FailureReason.PERMISSION_DENIED);
         var wrong = new ClientOptions.Login("reader", "wrong");
-        assertThatThrownBy(() -> group.client(options.withLogin(wrong)).keys().text("a"))
+        assertThatThrownBy(() -> cluster.client(options.withLogin(wrong)).keys().text("a"))
                 .isInstanceOfSatisfying(
                         CallFailure.class,
                         failure ->

@@ -10,7 +10,7 @@ import java.util.Comparator;
 
 /// A member of etcd, in a process of its own.
 final class EtcdProcess implements AutoCloseable {
-    private final Path folder = Files.createTempDirectory("etcd-test-");
+    private final Path directory = Files.createTempDirectory("etcd-test-");
     private final int port;
     private final Process process;
 
@@ -22,7 +22,7 @@ final class EtcdProcess implements AutoCloseable {
         process =
                 new ProcessBuilder(
                                 "etcd",
-                                "--data-dir=" + folder.resolve("data"),
+                                "--data-dir=" + directory.resolve("data"),
                                 "--heartbeat-interval=10",
                                 "--election-timeout=100", // It waits that long even when alone.
                                 "--bcrypt-cost=4",
@@ -32,14 +32,14 @@ final class EtcdProcess implements AutoCloseable {
                                 "--initial-advertise-peer-urls=" + peers,
                                 "--initial-cluster=default=" + peers)
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile())
+                        .redirectOutput(directory.resolve("log").toFile())
                         .start();
     }
 
     /// Is there a program `etcd`?
     static boolean isInstalled() {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "etcd")));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")));
     }
 
     String endpoint() {
@@ -49,7 +49,7 @@ final class EtcdProcess implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroyForcibly().onExit().join();
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -33,55 +33,56 @@ class ExactlyOnceTest {
     private static final int WRITERS = 8;
     private static final int WRITES_EACH = 25;
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
     void appliesAWriteOnceWhoseAnswerWasLost() throws Exception {
-        var servers = group.three();
-        var lossy = group.keep(new FaultProxy());
-        lossy.forwardTo(LiveGroup.endpointOf(servers.get(0)).port());
-        var direct = group.client(List.of(servers.get(1)));
+        var servers = cluster.three();
+        var lossy = cluster.keep(new FaultProxy());
+        lossy.forwardTo(LiveCluster.endpointOf(servers.get(0)).port());
+        var direct = cluster.client(List.of(servers.get(1)));
         var options =
                 ClientOptions.of(
                                 "127.0.0.1:" + lossy.port(),
                                 servers.get(1).clientAddress().toString())
                         .withAttemptTimeout(Duration.ofSeconds(60))
                         .withTimeout(Duration.ofSeconds(60));
-        var keys = group.client(options).asyncKeys();
+        var keys = cluster.client(options).asyncKeys();
         keys.put(KEY, copyFromUtf8("first")).get(60, TimeUnit.SECONDS);
 
         lossy.dropResponses();
         var second = keys.put(KEY, copyFromUtf8("second"));
-        LiveGroup.await(() -> direct.keys().text("k").orElse("").equals("second"));
+        LiveCluster.await(() -> direct.keys().text("k").orElse("").equals("second"));
         assertThat(second).isNotDone();
         lossy.close();
 
-        var answer = second.get(60, TimeUnit.SECONDS);
-        assertThat(answer.origin().member()).isEqualTo(2);
-        assertThat(answer.previous().orElseThrow().text()).isEqualTo("first");
+        var response = second.get(60, TimeUnit.SECONDS);
+        assertThat(response.origin().member()).isEqualTo(2);
+        assertThat(response.previous().orElseThrow().text()).isEqualTo("first");
         assertThat(version(direct)).isEqualTo(2);
     }
 
     @Test
     void appliesEveryWriteOnceWhileTheLeaderGoes() throws Exception {
-        var servers = group.three();
-        var leader = LiveGroup.leader(servers);
-        var rest = LiveGroup.without(leader, servers);
+        var servers = cluster.three();
+        var leader = LiveCluster.leader(servers);
+        var rest = LiveCluster.without(leader, servers);
         var first = new ArrayList<>(List.of(leader));
         first.addAll(rest);
         var options =
-                ClientOptions.of(LiveGroup.endpoints(first).split(","))
+                ClientOptions.of(LiveCluster.endpoints(first).split(","))
                         .withTimeout(Duration.ofSeconds(60));
-        var client = group.client(options);
-        var answered = new AtomicInteger();
+        var client = cluster.client(options);
+        var acknowledged = new AtomicInteger();
 
         var writers =
                 IntStream.range(0, WRITERS)
                         .mapToObj(_ ->
                                 CompletableFuture.runAsync(
-                                        () -> write(client, answered), Thread::startVirtualThread))
+                                        () -> write(client, acknowledged),
+                                        Thread::startVirtualThread))
                         .toList();
-        LiveGroup.await(() -> answered.get() >= WRITERS * WRITES_EACH / 4);
+        LiveCluster.await(() -> acknowledged.get() >= WRITERS * WRITES_EACH / 4);
         leader.close();
         for (var writer : writers) {
             writer.get(120, TimeUnit.SECONDS);
@@ -90,10 +91,10 @@ class ExactlyOnceTest {
         assertThat(version(client)).isEqualTo(WRITERS * WRITES_EACH);
     }
 
-    private static void write(BalsaClient client, AtomicInteger answered) {
+    private static void write(BalsaClient client, AtomicInteger acknowledged) {
         for (var i = 0; i < WRITES_EACH; i++) {
             client.keys().put("k", "v");
-            answered.incrementAndGet();
+            acknowledged.incrementAndGet();
         }
     }
 
@@ -103,12 +104,12 @@ class ExactlyOnceTest {
 
     @Test
     void leavesNoEntryInTheLogForAWriteThatIsRefused() throws Exception {
-        var server = group.alone();
-        var keys = group.client(List.of(server)).keys();
+        var server = cluster.alone();
+        var keys = cluster.client(List.of(server)).keys();
         keys.put("k", "1");
 
         // Again if the member has written an entry of its own, as it does soon after its start.
-        LiveGroup.await(() -> {
+        LiveCluster.await(() -> {
             var before = server.state().lastEntry();
             assertThatThrownBy(() -> keys.put(KEY, KEY, 404)).hasMessageContaining("lease");
             return server.state().lastEntry().equals(before);
@@ -118,7 +119,7 @@ class ExactlyOnceTest {
     /// Another client's answers fill the room that the store has for all of them.
     @Test
     void beginsANewSessionWhenTheStoreHasForgottenItsOwn() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         client.keys().put("k", "1");
         forgetAllOthers(client);
 
@@ -151,8 +152,8 @@ class ExactlyOnceTest {
                         new CallRequest<>(
                                 KVServiceGrpc.getExecuteMethod(),
                                 message,
-                                new Target.Anyone(),
-                                CallRequest.Repeat.ONCE),
+                                new Target.AnyMember(),
+                                CallRequest.RetryPolicy.ONCE),
                         Duration.ofSeconds(30));
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 class KeyWatchTest {
     private static final WatchQuery KEY = WatchQuery.of(KeyRange.of(copyFromUtf8("k")));
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     private final List<Long> shown = new ArrayList<>();
 
@@ -35,15 +35,15 @@ class KeyWatchTest {
 
     @Test
     void showsEachChangeOnceWhereverItHasToGo() throws Exception {
-        var servers = group.three();
-        var client = group.client(servers);
+        var servers = cluster.three();
+        var client = cluster.client(servers);
         var first = client.keys().put("k", "1").origin().revision();
         try (var watch = client.asyncKeys().watch(KEY.from(first), this::add)) {
-            LiveGroup.await(() -> count() == 1);
+            LiveCluster.await(() -> count() == 1);
             servers.getFirst().close();
             client.keys().put("k", "2");
             client.keys().put("k", "3");
-            LiveGroup.await(() -> count() == 3);
+            LiveCluster.await(() -> count() == 3);
             assertThat(watch.end()).isNotDone();
         }
         assertThat(shown).isSorted().doesNotHaveDuplicates();
@@ -51,39 +51,39 @@ class KeyWatchTest {
 
     @Test
     void logsInAgainWhenItsTokenHasEnded() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var root = new ClientOptions.Login("root", "secret");
-        var users = group.client(List.of(server)).asyncUsers();
+        var users = cluster.client(List.of(server)).asyncUsers();
         users.add(root).join();
         users.addRole("root").join();
         users.grantRole("root", "root").join();
         users.enable().join();
-        var proxy = group.keep(new FaultProxy());
+        var proxy = cluster.keep(new FaultProxy());
         proxy.forwardTo(server.clientAddress().port());
         var writer = clientOf(root, server.clientAddress().port());
         var first = writer.keys().put("k", "1").origin().revision();
         var watch = clientOf(root, proxy.port()).asyncKeys().watch(KEY.from(first), this::add);
-        LiveGroup.await(() -> count() == 1);
+        LiveCluster.await(() -> count() == 1);
 
         proxy.cut();
         writer.asyncUsers().changePassword(root).join(); // That ends all tokens of the user.
         writer.keys().put("k", "2");
         proxy.heal();
 
-        LiveGroup.await(() -> count() == 2 || watch.end().isDone());
+        LiveCluster.await(() -> count() == 2 || watch.end().isDone());
         assertThat(watch.end()).isNotDone();
     }
 
     private BalsaClient clientOf(ClientOptions.Login login, int port) {
-        return group.client(
+        return cluster.client(
                 ClientOptions.of("127.0.0.1:" + port)
-                        .withTimeout(LiveGroup.PATIENCE)
+                        .withTimeout(LiveCluster.PATIENCE)
                         .withLogin(login));
     }
 
     @Test
     void endsWhenItIsClosedOrItsClientIs() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var closed = client.asyncKeys().watch(KEY, this::add);
         var open = client.asyncKeys().watch(KEY, this::add);
         closed.close();
@@ -95,7 +95,7 @@ class KeyWatchTest {
 
     @Test
     void canStillBeUsedWhenItsClientIsClosed() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var fromFirst = KEY.from(client.keys().put("k", "1").origin().revision());
         var closed = new CompletableFuture<Void>();
         var watch =
@@ -106,7 +106,7 @@ class KeyWatchTest {
                                     add(changes);
                                     closed.join();
                                 });
-        LiveGroup.await(() -> count() == 1);
+        LiveCluster.await(() -> count() == 1);
 
         client.close();
         watch.requestProgress();
@@ -118,7 +118,7 @@ class KeyWatchTest {
 
     @Test
     void saysWhatIsCompactedAndWhatMakesNoSense() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var last = 0L;
         for (var i = 0; i < 3; i++) {
             last = client.keys().put("k", "" + i).origin().revision();
@@ -138,14 +138,14 @@ class KeyWatchTest {
         var options =
                 ClientOptions.of("127.0.0.1:" + FreePorts.one())
                         .withTimeout(Duration.ofMillis(300));
-        var watch = group.client(options).asyncKeys().watch(KEY, this::add);
+        var watch = cluster.client(options).asyncKeys().watch(KEY, this::add);
 
         assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.UNREACHABLE);
     }
 
     @Test
     void aListenerThatFailsEndsIt() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var revision = client.keys().put("k", "1").origin().revision();
         var watch =
                 client.asyncKeys()

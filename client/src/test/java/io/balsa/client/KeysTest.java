@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 class KeysTest {
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
     void putsGetsAndDeletes() throws Exception {
-        var keys = group.client(List.of(group.alone())).keys();
+        var keys = cluster.client(List.of(cluster.alone())).keys();
 
         var first = keys.put("a", "1");
         var second = keys.put("a", "2");
@@ -37,8 +37,8 @@ class KeysTest {
 
     @Test
     void readsWhatWasWrittenOnEveryMemberWithEveryConsistency() throws Exception {
-        var servers = group.three();
-        var keys = group.client(servers).keys();
+        var servers = cluster.three();
+        var keys = cluster.client(servers).keys();
         for (var round = 0; round < 6; round++) {
             var value = "" + round;
             keys.put("k", value);
@@ -52,25 +52,25 @@ class KeysTest {
 
     @Test
     void asksTheMembersInTurnForReadsOfFollowers() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var options =
-                ClientOptions.of(LiveGroup.endpoints(servers).split(","))
-                        .withTimeout(LiveGroup.PATIENCE)
-                        .withAttemptTimeout(LiveGroup.PATIENCE);
-        var keys = group.client(options).keys();
-        var asked =
+                ClientOptions.of(LiveCluster.endpoints(servers).split(","))
+                        .withTimeout(LiveCluster.PATIENCE)
+                        .withAttemptTimeout(LiveCluster.PATIENCE);
+        var keys = cluster.client(options).keys();
+        var contacted =
                 List.of(1, 2, 3).stream()
                         .map(_ -> read(keys, Consistency.FOLLOWER))
-                        .map(answer -> answer.origin().member());
+                        .map(response -> response.origin().member());
 
-        assertThat(asked).containsExactlyInAnyOrder(1L, 2L, 3L);
+        assertThat(contacted).containsExactlyInAnyOrder(1L, 2L, 3L);
     }
 
     @Test
     void readsLocallyWhereThereIsNoQuorum() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var last = servers.getLast();
-        var keys = group.client(List.of(last)).keys();
+        var keys = cluster.client(List.of(last)).keys();
         keys.put("k", "v");
         servers.stream().limit(2).forEach(Server::close);
 
@@ -83,13 +83,13 @@ class KeysTest {
 
         assertThat(read.reason()).isEqualTo(FailureReason.TIMED_OUT);
         assertThat(read.mayHaveHappened()).isFalse();
-        assertThat(read).hasMessageContaining(LiveGroup.endpointOf(last) + ": ");
+        assertThat(read).hasMessageContaining(LiveCluster.endpointOf(last) + ": ");
         assertThat(write.reason()).isEqualTo(FailureReason.TIMED_OUT);
     }
 
     @Test
     void writesOnlyWhatIsAsExpected() throws Exception {
-        var keys = group.client(List.of(group.alone())).keys();
+        var keys = cluster.client(List.of(cluster.alone())).keys();
 
         assertThat(keys.putIfAbsent("k", "1")).isTrue();
         assertThat(keys.putIfAbsent("k", "2")).isFalse();
@@ -111,7 +111,7 @@ class KeysTest {
 
     @Test
     void readsRanges() throws Exception {
-        var keys = group.client(List.of(group.alone())).keys();
+        var keys = cluster.client(List.of(cluster.alone())).keys();
         for (var key : List.of("a1", "a2", "a3", "b")) {
             keys.put(key, "v");
         }
@@ -120,16 +120,18 @@ class KeysTest {
         var two = keys.range(all.limit(2));
         var names = keys.range(all.with(Content.KEYS).with(Consistency.LOCAL));
 
-        assertThat(two.keyValues()).extracting(pair -> pair.name()).containsExactly("a1", "a2");
+        assertThat(two.keyValues())
+                .extracting(keyValue -> keyValue.name())
+                .containsExactly("a1", "a2");
         assertThat(two.more()).isTrue();
-        assertThat(names.keyValues()).hasSize(3).allMatch(pair -> pair.value().isEmpty());
+        assertThat(names.keyValues()).hasSize(3).allMatch(keyValue -> keyValue.value().isEmpty());
         assertThat(keys.range(all.with(Content.COUNT)).count()).isEqualTo(3);
         assertThat(keys.range(RangeQuery.of(KeyRange.ALL)).count()).isEqualTo(4);
     }
 
     @Test
     void saysWhatIsWrongWithARequest() throws Exception {
-        var keys = group.client(List.of(group.alone())).keys();
+        var keys = cluster.client(List.of(cluster.alone())).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("", "v"));
 
@@ -141,7 +143,7 @@ class KeysTest {
         return keys.range(RangeQuery.of(KeyRange.of("k")).with(consistency));
     }
 
-    private static String value(Optional<KeyValue> pair) {
-        return pair.orElseThrow().text();
+    private static String value(Optional<KeyValue> keyValue) {
+        return keyValue.orElseThrow().text();
     }
 }

@@ -30,13 +30,13 @@ class LeasesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(4);
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     private final BlockingQueue<LeaseState> states = new LinkedBlockingQueue<>();
 
     @Test
     void grantsShowsAndRevokesLeases() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var leases = client.leases();
         var id = leases.grant(LONG).id();
         client.keys().put("a", "1", id);
@@ -57,7 +57,7 @@ class LeasesTest {
 
     @Test
     void keysKeepTheirLeaseOnlyIfThatIsAskedFor() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var keys = client.keys();
         var id = client.leases().grant(LONG).id();
         var key = copyFromUtf8("a");
@@ -75,7 +75,7 @@ class LeasesTest {
 
     @Test
     void closingAKeptLeaseDeletesItsKeysAndStoppingItDoesNot() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var stopped = client.leases().keepAlive(LONG);
         try (var closed = client.leases().keepAlive(LONG)) {
             assertThat(closed.state()).isEqualTo(LeaseState.HELD);
@@ -92,11 +92,11 @@ class LeasesTest {
 
     @Test
     void aKeptLeaseSurvivesItsLeader() throws Exception {
-        var servers = group.three();
-        var leader = LiveGroup.leader(servers);
+        var servers = cluster.three();
+        var leader = LiveCluster.leader(servers);
         var endpoints = new ArrayList<>(List.of(leader));
-        endpoints.addAll(LiveGroup.without(leader, servers));
-        var client = group.client(endpoints);
+        endpoints.addAll(LiveCluster.without(leader, servers));
+        var client = cluster.client(endpoints);
         var lease = client.leases().keepAlive(TTL, states::add);
         client.keys().put("a", "1", lease.id());
 
@@ -110,16 +110,16 @@ class LeasesTest {
     /// One is cut off, the next one hangs. Only the last one answers.
     @Test
     void aKeptLeaseFindsTheMemberThatAnswers() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var proxies = List.of(proxy(server), proxy(server), proxy(server));
         var endpoints =
                 proxies.stream().map(proxy -> "127.0.0.1:" + proxy.port()).toArray(String[]::new);
         var client =
-                group.client(
+                cluster.client(
                         ClientOptions.of(endpoints)
-                                .withTimeout(LiveGroup.PATIENCE)
+                                .withTimeout(LiveCluster.PATIENCE)
                                 .withAttemptTimeout(Duration.ofSeconds(1)));
-        var direct = group.client(List.of(server));
+        var direct = cluster.client(List.of(server));
         var lease = client.leases().keepAlive(TTL, states::add);
 
         proxies.get(0).cut();
@@ -136,7 +136,7 @@ class LeasesTest {
     /// for all later ones: it may come right after a renewal and see the whole TTL.
     private static void awaitRenewal(BalsaClient client, KeptLease lease) {
         var before = new AtomicLong(remainingMillis(client, lease));
-        LiveGroup.await(() -> {
+        LiveCluster.await(() -> {
             assertThat(lease.state()).isNotEqualTo(LeaseState.LOST);
             var now = remainingMillis(client, lease);
             return now > before.getAndSet(now);
@@ -149,15 +149,15 @@ class LeasesTest {
 
     @Test
     void theHolderKnowsThatTheLeaseIsLostBeforeItsKeysAreDeleted() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var proxy = proxy(server);
-        var client = group.client(ClientOptions.of("127.0.0.1:" + proxy.port()));
-        var direct = group.client(List.of(server)).keys();
+        var client = cluster.client(ClientOptions.of("127.0.0.1:" + proxy.port()));
+        var direct = cluster.client(List.of(server)).keys();
         var lease = client.leases().keepAlive(SHORT, states::add);
         direct.put("a", "1", lease.id());
 
         proxy.cut();
-        LiveGroup.await(() -> direct.text("a").isEmpty());
+        LiveCluster.await(() -> direct.text("a").isEmpty());
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.TIMED_OUT);
         assertThat(failure(lease)).hasMessageContaining("was not renewed in time; 127.0.0.1:");
@@ -166,7 +166,7 @@ class LeasesTest {
 
     @Test
     void theHolderHearsThatTheLeaseWasRevoked() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var lease = client.leases().keepAlive(SHORT, states::add);
         client.leases().revoke(lease.id());
 
@@ -176,18 +176,18 @@ class LeasesTest {
 
     @Test
     void aLeaseThatNobodyWaitedForIsNotKept() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         Thread.currentThread().interrupt();
         assertThat(reason(() -> client.leases().keepAlive(SHORT))).isEqualTo(FailureReason.CLOSED);
         assertThat(Thread.interrupted()).isTrue();
 
-        LiveGroup.await(() -> !client.leases().list().isEmpty());
-        LiveGroup.await(() -> client.leases().list().isEmpty());
+        LiveCluster.await(() -> !client.leases().list().isEmpty());
+        LiveCluster.await(() -> client.leases().list().isEmpty());
     }
 
     @Test
     void keepsMoreLeasesThanOneRequestCanRenew() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var id = client.leases().grant(TTL).id();
         var kept = new ArrayList<CompletableFuture<KeptLease>>();
         for (var i = 0; i < 12_000; i++) {
@@ -200,7 +200,7 @@ class LeasesTest {
 
     @Test
     void aClosedClientKeepsNothing() throws Exception {
-        var client = group.client(List.of(group.alone()));
+        var client = cluster.client(List.of(cluster.alone()));
         var lease = client.leases().keepAlive(LONG);
         client.close();
 
@@ -209,7 +209,7 @@ class LeasesTest {
     }
 
     private FaultProxy proxy(Server server) {
-        var proxy = group.keep(new FaultProxy());
+        var proxy = cluster.keep(new FaultProxy());
         proxy.forwardTo(server.clientAddress().port());
         return proxy;
     }

@@ -22,12 +22,12 @@ import java.util.concurrent.CompletableFuture;
 class RetryTest {
     private static final ByteString KEY = copyFromUtf8("k");
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
     void opensASessionThatChangesNothingBeforeTheFirstWrite() throws Exception {
-        var member = group.keep(new ScriptedMember());
-        var keys = group.client(patient(member)).keys();
+        var member = cluster.keep(new ScriptedMember());
+        var keys = cluster.client(withLongTimeouts(member)).keys();
 
         keys.put("k", "1");
         keys.put("k", "2");
@@ -52,33 +52,33 @@ class RetryTest {
 
     @Test
     void sendsAWriteAgainWithItsNumberUntilItIsAnswered() throws Exception {
-        var member = group.keep(new ScriptedMember());
-        member.answers()
+        var member = cluster.keep(new ScriptedMember());
+        member.responds()
                 .fails(Status.UNAVAILABLE)
                 .fails(Status.UNAVAILABLE, reason("LEADER_LOST"), true)
                 .fails(Status.RESOURCE_EXHAUSTED, reason("OVERLOADED"), false);
-        var keys = group.client(patient(member)).keys();
+        var keys = cluster.client(withLongTimeouts(member)).keys();
 
         assertThat(keys.put("k", "1").origin().revision()).isEqualTo(7);
 
-        var tries = member.requests.subList(1, member.requests.size());
-        var first = tries.getFirst();
+        var attempts = member.requests.subList(1, member.requests.size());
+        var first = attempts.getFirst();
         var again =
                 new ScriptedMember.Request(
                         first.message(), first.once().toBuilder().clearFirstAttempt().build());
         assertThat(first.once().getFirstAttempt()).isTrue();
-        assertThat(tries).containsExactly(first, again, again, again);
+        assertThat(attempts).containsExactly(first, again, again, again);
     }
 
     @Test
     void goesToTheNextMemberWhenOneKeepsSilent() throws Exception {
-        var silent = group.keep(new ScriptedMember()).keepsSilent();
-        var other = group.keep(new ScriptedMember());
+        var silent = cluster.keep(new ScriptedMember()).hangs();
+        var other = cluster.keep(new ScriptedMember());
         var options =
                 ClientOptions.of(silent.endpoint(), other.endpoint())
-                        .withTimeout(LiveGroup.PATIENCE)
+                        .withTimeout(LiveCluster.PATIENCE)
                         .withAttemptTimeout(Duration.ofSeconds(2));
-        var keys = group.client(options).keys();
+        var keys = cluster.client(options).keys();
 
         assertThat(keys.range(KeyRange.of(KEY)).origin().revision()).isEqualTo(7);
         keys.get(KEY);
@@ -89,9 +89,9 @@ class RetryTest {
 
     @Test
     void doesNotRepeatWhatMakesNoSense() throws Exception {
-        var member = group.keep(new ScriptedMember());
-        member.answers().fails(Status.INVALID_ARGUMENT, reason("INVALID"), false);
-        var keys = group.client(patient(member)).keys();
+        var member = cluster.keep(new ScriptedMember());
+        member.responds().fails(Status.INVALID_ARGUMENT, reason("INVALID"), false);
+        var keys = cluster.client(withLongTimeouts(member)).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
@@ -102,11 +102,11 @@ class RetryTest {
 
     @Test
     void saysThatAWriteMayHaveHappenedWhenItsSessionIsLostAfterATryInDoubt() throws Exception {
-        var member = group.keep(new ScriptedMember());
-        member.answers()
+        var member = cluster.keep(new ScriptedMember());
+        member.responds()
                 .fails(Status.UNAVAILABLE)
                 .fails(Status.FAILED_PRECONDITION, reason("SESSION_LOST"), false);
-        var keys = group.client(patient(member)).keys();
+        var keys = cluster.client(withLongTimeouts(member)).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
@@ -119,8 +119,8 @@ class RetryTest {
 
     @Test
     void saysThatAWriteMayHaveHappenedWhenItsTimeIsUp() throws Exception {
-        var member = group.keep(new ScriptedMember()).answers().answers().keepsSilent();
-        var keys = group.client(patient(member)).keys();
+        var member = cluster.keep(new ScriptedMember()).responds().responds().hangs();
+        var keys = cluster.client(withLongTimeouts(member)).keys();
         keys.put("k", "0"); // It is connected, and has a session.
         var brief = keys.withTimeout(Duration.ofSeconds(1));
 
@@ -134,8 +134,8 @@ class RetryTest {
     @Test
     void saysWhatTheLastTryMetThatWasNotCutShort() throws Exception {
         var away = Status.UNAVAILABLE.withDescription("on holiday");
-        var member = group.keep(new ScriptedMember()).answers().answers().fails(away).keepsSilent();
-        var keys = group.client(patient(member)).keys();
+        var member = cluster.keep(new ScriptedMember()).responds().responds().fails(away).hangs();
+        var keys = cluster.client(withLongTimeouts(member)).keys();
         keys.put("k", "0"); // It is connected, and has a session.
         var brief = keys.withTimeout(Duration.ofSeconds(1));
 
@@ -153,7 +153,7 @@ class RetryTest {
             endpoint = member.endpoint();
         }
         var options = ClientOptions.of(endpoint).withTimeout(Duration.ofMillis(500));
-        var keys = group.client(options).keys();
+        var keys = cluster.client(options).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
@@ -164,9 +164,9 @@ class RetryTest {
 
     @Test
     void refusesWhatIsOverItsLimits() throws Exception {
-        var member = group.keep(new ScriptedMember()).keepsSilent();
+        var member = cluster.keep(new ScriptedMember()).hangs();
         var limits = new ClientLimits(1, 1, 1 << 20);
-        var keys = group.client(patient(member).withLimits(limits)).asyncKeys();
+        var keys = cluster.client(withLongTimeouts(member).withLimits(limits)).asyncKeys();
         var waiting = keys.get(KEY);
 
         var read = keys.get(KEY);
@@ -179,11 +179,11 @@ class RetryTest {
 
     @Test
     void refusesWritesThatTheStoreWouldForget() throws Exception {
-        var member = group.keep(new ScriptedMember()).answers();
-        var keys = group.client(patient(member)).asyncKeys();
+        var member = cluster.keep(new ScriptedMember()).responds();
+        var keys = cluster.client(withLongTimeouts(member)).asyncKeys();
         var waiting = new ArrayList<CompletableFuture<?>>();
         for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
-            member.keepsSilent();
+            member.hangs();
         }
         for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
             waiting.add(keys.put(KEY, KEY));
@@ -198,10 +198,10 @@ class RetryTest {
 
     @Test
     void failsWhatIsUnderWayWhenItIsClosed() throws Exception {
-        var member = group.keep(new ScriptedMember()).keepsSilent();
+        var member = cluster.keep(new ScriptedMember()).hangs();
         var client = BalsaClient.of(member.endpoint());
         var waiting = client.asyncKeys().get(KEY);
-        LiveGroup.await(() -> !member.requests.isEmpty());
+        LiveCluster.await(() -> !member.requests.isEmpty());
 
         client.close();
 
@@ -213,10 +213,10 @@ class RetryTest {
         assertThatThrownBy(() -> client.keys().text("k")).hasMessageContaining("is closed");
     }
 
-    private static ClientOptions patient(ScriptedMember member) {
+    private static ClientOptions withLongTimeouts(ScriptedMember member) {
         return ClientOptions.of(member.endpoint())
-                .withTimeout(LiveGroup.PATIENCE)
-                .withAttemptTimeout(LiveGroup.PATIENCE);
+                .withTimeout(LiveCluster.PATIENCE)
+                .withAttemptTimeout(LiveCluster.PATIENCE);
     }
 
     private static io.balsa.wire.v1.ErrorDetail.Reason reason(String name) {

@@ -70,9 +70,9 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     }
 
     private sealed interface Step {
-        record Silence() implements Step {}
+        record Hang() implements Step {}
 
-        record Answer() implements Step {}
+        record Respond() implements Step {}
 
         record Error(Status status, Metadata trailers) implements Step {}
     }
@@ -82,14 +82,14 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     }
 
     /// Answers one request.
-    ScriptedMember answers() {
-        script.add(new Step.Answer());
+    ScriptedMember responds() {
+        script.add(new Step.Respond());
         return this;
     }
 
     /// Never answers one request.
-    ScriptedMember keepsSilent() {
-        script.add(new Step.Silence());
+    ScriptedMember hangs() {
+        script.add(new Step.Hang());
         return this;
     }
 
@@ -112,7 +112,7 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
         @Override
         public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
             requests.add(new Request(request, request.getIdempotencyKey()));
-            answer(client, ExecuteResponse.newBuilder().setRevision(7).build());
+            respond(client, ExecuteResponse.newBuilder().setRevision(7).build());
         }
     }
 
@@ -131,18 +131,18 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
         requests.add(new Request(request, NUMBER.get()));
-        answer(client, PutResponse.newBuilder().setHeader(HEADER).build());
+        respond(client, PutResponse.newBuilder().setHeader(HEADER).build());
     }
 
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
         requests.add(new Request(request, NUMBER.get()));
-        answer(client, RangeResponse.newBuilder().setHeader(HEADER).build());
+        respond(client, RangeResponse.newBuilder().setHeader(HEADER).build());
     }
 
-    private <A> void answer(StreamObserver<A> client, A message) {
+    private <A> void respond(StreamObserver<A> client, A message) {
         switch (script.poll()) {
-            case Step.Silence() -> {}
+            case Step.Hang() -> {}
             case Step.Error(var status, var trailers) ->
                     client.onError(status.asRuntimeException(trailers));
             case null, default -> {

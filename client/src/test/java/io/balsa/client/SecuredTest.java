@@ -23,17 +23,17 @@ import java.util.Map;
 class SecuredTest {
     private static final String TOKEN = "0123456789abcdef";
 
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority authority = TestAuthority.named("ours");
 
     @BeforeEach
     void writeFiles() throws IOException {
-        authority.write(folder.resolve("ca.pem"));
-        authority.issue("server").write(folder, "server");
-        Files.writeString(folder.resolve("token"), TOKEN);
+        authority.write(directory.resolve("ca.pem"));
+        authority.issue("server").write(directory, "server");
+        Files.writeString(directory.resolve("token"), TOKEN);
     }
 
     @Test
@@ -48,21 +48,21 @@ class SecuredTest {
     @Test
     void showsItsCertificate() throws Exception {
         var server = server("tls.client_cert_auth", "true");
-        var pair = authority.issue("client").write(folder, "client");
-        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
+        var issued = authority.issue("client").write(directory, "client");
+        var own = new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
 
         client(server, own).keys().put("a", "1");
         var anonymous = options(server, null);
         var member = anonymous.endpoints().getFirst();
         // A call that is not repeated reports its own failure.
-        assertThatThrownBy(() -> group.client(anonymous).admin().status(member))
+        assertThatThrownBy(() -> cluster.client(anonymous).admin().status(member))
                 .isInstanceOfSatisfying(
                         CallFailure.class,
                         failure ->
                                 assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE))
                 .hasStackTraceContaining("it wants to see a certificate, and none was shown");
         var hurried = anonymous.withTimeout(Duration.ofSeconds(1));
-        assertThatThrownBy(() -> group.client(hurried).keys().put("a", "2"))
+        assertThatThrownBy(() -> cluster.client(hurried).keys().put("a", "2"))
                 .isInstanceOfSatisfying(
                         CallFailure.class,
                         failure -> {
@@ -74,11 +74,11 @@ class SecuredTest {
 
     @Test
     void sendsTheTokenToThoseWhoWantIt() throws Exception {
-        var server = server("admin.token_file", folder.resolve("token").toString());
+        var server = server("admin.token_file", directory.resolve("token").toString());
         var options = options(server, null);
         var member = options.endpoints().getFirst();
 
-        assertThatThrownBy(() -> group.client(options).admin().snapshot(member))
+        assertThatThrownBy(() -> cluster.client(options).admin().snapshot(member))
                 .isInstanceOfSatisfying(
                         CallFailure.class,
                         failure -> {
@@ -87,37 +87,37 @@ class SecuredTest {
                         })
                 .hasMessageContaining("Authorization: Bearer TOKEN");
         var token = new AdminToken(TOKEN);
-        group.client(options.withAdminToken(token)).admin().snapshot(member);
+        cluster.client(options.withAdminToken(token)).admin().snapshot(member);
         assertThat(options.withAdminToken(token).toString()).doesNotContain(TOKEN);
     }
 
     private Server server(String key, String value) throws Exception {
         var server =
-                group.alone(
+                cluster.alone(
                         Map.of(
                                 "tls.cert_file",
-                                folder.resolve("server.pem").toString(),
+                                directory.resolve("server.pem").toString(),
                                 "tls.key_file",
-                                folder.resolve("server-key.pem").toString(),
+                                directory.resolve("server-key.pem").toString(),
                                 "tls.trusted_ca_file",
-                                folder.resolve("ca.pem").toString(),
+                                directory.resolve("ca.pem").toString(),
                                 key,
                                 value));
-        LiveGroup.await(() -> server.state().leader() != null);
+        LiveCluster.await(() -> server.state().leader() != null);
         return server;
     }
 
     private BalsaClient client(Server server, TlsFiles.@Nullable CertificateAndKey own)
             throws Exception {
-        return group.client(options(server, own));
+        return cluster.client(options(server, own));
     }
 
     private ClientOptions options(Server server, TlsFiles.@Nullable CertificateAndKey own)
             throws Exception {
-        var files = new TlsFiles(own, folder.resolve("ca.pem"));
-        var credentials = group.keep(Credentials.open("a client", files));
+        var files = new TlsFiles(own, directory.resolve("ca.pem"));
+        var credentials = cluster.keep(Credentials.open("a client", files));
         return ClientOptions.of(server.clientAddress().toString())
                 .withSecurity(new ConnectionSecurity.Tls(credentials))
-                .withTimeout(LiveGroup.PATIENCE);
+                .withTimeout(LiveCluster.PATIENCE);
     }
 }

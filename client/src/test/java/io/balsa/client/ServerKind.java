@@ -11,12 +11,12 @@ public enum ServerKind {
     ETCD;
 
     /// Starts a group of one member that ends with the test, and returns its endpoint.
-    public String start(TestCluster group) throws Exception {
+    public String start(TestCluster cluster) throws Exception {
         if (this == BALSA) {
-            return TestCluster.endpoint(group.alone());
+            return TestCluster.endpoint(cluster.alone());
         }
         assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
-        var endpoint = group.keep(new EtcdProcess()).endpoint();
+        var endpoint = cluster.keep(new EtcdProcess()).endpoint();
         try (var client =
                 BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT))) {
             assertThat(client.keys().get("ready")).isEmpty();

@@ -20,10 +20,10 @@ import java.util.random.RandomGenerator;
 
 /// Watches at a real member, through outages that take minutes or hours by the client's clock.
 class WatchOutageTest {
-    @RegisterExtension final LiveGroup group = new LiveGroup();
+    @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     private final Machine machine = new Machine();
-    private final FaultProxy network = group.keep(new FaultProxy());
+    private final FaultProxy network = cluster.keep(new FaultProxy());
     private final String endpoint = "127.0.0.1:" + network.port();
     private final List<String> shown = new CopyOnWriteArrayList<>();
     private Keys writer;
@@ -31,17 +31,17 @@ class WatchOutageTest {
 
     @BeforeEach
     void start() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         network.forwardTo(server.clientAddress().port());
-        writer = group.client(List.of(server)).keys();
-        var options = ClientOptions.of(endpoint).withTimeout(LiveGroup.PATIENCE);
-        client = group.keep(BalsaClient.of(options, machine));
+        writer = cluster.client(List.of(server)).keys();
+        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.PATIENCE);
+        client = cluster.keep(BalsaClient.of(options, machine));
     }
 
     private KeyWatch watchFirstWrite() {
         var query = WatchQuery.of(KeyRange.of("k")).from(writer.put("k", "1").origin().revision());
         var watch = client.asyncKeys().watch(query, this::show);
-        LiveGroup.await(() -> shown.contains("1"));
+        LiveCluster.await(() -> shown.contains("1"));
         return watch;
     }
 
@@ -57,12 +57,12 @@ class WatchOutageTest {
         network.cut();
         writer.put("k", "2");
         var end = machine.nanoTime() + Duration.ofMinutes(10).toNanos();
-        LiveGroup.await(() -> machine.nanoTime() - end > 0 || watch.end().isDone());
+        LiveCluster.await(() -> machine.nanoTime() - end > 0 || watch.end().isDone());
         machine.skipsWaits = false;
         network.heal();
         writer.put("k", "3");
 
-        LiveGroup.await(() -> shown.contains("3") || watch.end().isDone());
+        LiveCluster.await(() -> shown.contains("3") || watch.end().isDone());
         assertThat(shown).containsExactly("1", "2", "3");
         assertThat(machine.lines)
                 .allMatch(line -> line.contains(endpoint))
@@ -77,21 +77,21 @@ class WatchOutageTest {
         sleepDuring(() -> writer.put("k", "2"));
         writer.put("k", "3");
 
-        LiveGroup.await(() -> shown.contains("3") || watch.end().isDone());
+        LiveCluster.await(() -> shown.contains("3") || watch.end().isDone());
         assertThat(shown).containsExactly("1", "2", "3");
     }
 
     @Test
     void aCacheBeginsAgainIfTheNightIsCompacted() {
         writer.put("k/old", "");
-        var cache = group.keep(client.recipes().cache("k/"));
+        var cache = cluster.keep(client.recipes().cache("k/"));
 
         sleepDuring(() -> {
             writer.delete("k/old");
             writer.compact(writer.put("k/new", "").origin().revision());
         });
 
-        LiveGroup.await(() -> cache.get("k/new").isPresent());
+        LiveCluster.await(() -> cache.get("k/new").isPresent());
         assertThat(cache.get("k/old")).isEmpty();
     }
 

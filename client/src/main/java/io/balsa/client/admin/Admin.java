@@ -38,8 +38,8 @@ public final class Admin {
     }
 
     /// See [AsyncAdmin#init].
-    public Membership init(Endpoint member, List<MemberAddress> founders) {
-        return BlockingCalls.change(admin.init(member, founders));
+    public Membership init(Endpoint member, List<MemberAddress> initialVoters) {
+        return BlockingCalls.change(admin.init(member, initialVoters));
     }
 
     /// See [AsyncAdmin#addLearner].

@@ -4,7 +4,7 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
@@ -62,7 +62,7 @@ public final class AsyncAdmin {
                 AdminServiceGrpc.getStatusMethod(),
                 StatusRequest.getDefaultInstance(),
                 member,
-                Repeat.NEVER);
+                RetryPolicy.NEVER);
     }
 
     /// Delivers the member's status to `listener`, now and after every change, until either side
@@ -74,12 +74,12 @@ public final class AsyncAdmin {
     /// Bootstraps a cluster on a member that does not belong to one.
     ///
     /// @param initialVoters the initial members, all of them voters; empty for this member alone
-    public CompletableFuture<Membership> init(Endpoint member, List<MemberAddress> founders) {
+    public CompletableFuture<Membership> init(Endpoint member, List<MemberAddress> initialVoters) {
         return one(
                         AdminServiceGrpc.getInitMethod(),
-                        InitRequest.newBuilder().addAllMembers(founders).build(),
+                        InitRequest.newBuilder().addAllMembers(initialVoters).build(),
                         member,
-                        Repeat.IF_NOT_DONE)
+                        RetryPolicy.IF_NOT_APPLIED)
                 .thenApply(MembershipResponse::getMembership);
     }
 
@@ -111,20 +111,24 @@ public final class AsyncAdmin {
     /// Transfers leadership to the most up-to-date of the other voters. Not retried if it may have
     /// succeeded, because the new leader would transfer leadership again.
     public CompletableFuture<TransferResponse> transfer() {
-        return transfer(TransferRequest.getDefaultInstance(), Repeat.IF_NOT_DONE);
+        return transfer(TransferRequest.getDefaultInstance(), RetryPolicy.IF_NOT_APPLIED);
     }
 
     /// Transfers leadership to this voter.
     public CompletableFuture<TransferResponse> transfer(long member) {
         return transfer(
                 TransferRequest.newBuilder().setTo(member).build(),
-                member == 0 ? Repeat.IF_NOT_DONE : Repeat.PATIENTLY);
+                member == 0 ? RetryPolicy.IF_NOT_APPLIED : RetryPolicy.IDEMPOTENT);
     }
 
-    private CompletableFuture<TransferResponse> transfer(TransferRequest request, Repeat repeat) {
+    private CompletableFuture<TransferResponse> transfer(
+            TransferRequest request, RetryPolicy retryPolicy) {
         return callContext.call(
                 new CallRequest<>(
-                        AdminServiceGrpc.getTransferMethod(), request, new Target.Leader(), repeat),
+                        AdminServiceGrpc.getTransferMethod(),
+                        request,
+                        new Target.Leader(),
+                        retryPolicy),
                 time);
     }
 
@@ -136,7 +140,7 @@ public final class AsyncAdmin {
                         AdminServiceGrpc.getSnapshotMethod(),
                         SnapshotRequest.getDefaultInstance(),
                         member,
-                        Repeat.PATIENTLY)
+                        RetryPolicy.IDEMPOTENT)
                 .thenApply(SnapshotResponse::getSnapshot);
     }
 
@@ -147,20 +151,20 @@ public final class AsyncAdmin {
     }
 
     private <Q, A> CompletableFuture<A> one(
-            MethodDescriptor<Q, A> method, Q message, Endpoint member, Repeat repeat) {
+            MethodDescriptor<Q, A> method, Q message, Endpoint member, RetryPolicy retryPolicy) {
         return callContext.call(
-                new CallRequest<>(method, message, new Target.One(member), repeat), time);
+                new CallRequest<>(method, message, new Target.One(member), retryPolicy), time);
     }
 
     /// A retried compare-and-set would be rejected, as if the first attempt had failed.
     private <Q> CompletableFuture<Membership> change(
             MethodDescriptor<Q, MembershipResponse> method, Q message, EntryId expected) {
-        var repeat =
+        var retryPolicy =
                 expected.equals(EntryId.getDefaultInstance())
-                        ? Repeat.PATIENTLY
-                        : Repeat.IF_NOT_DONE;
+                        ? RetryPolicy.IDEMPOTENT
+                        : RetryPolicy.IF_NOT_APPLIED;
         return callContext
-                .call(new CallRequest<>(method, message, new Target.Leader(), repeat), time)
+                .call(new CallRequest<>(method, message, new Target.Leader(), retryPolicy), time)
                 .thenApply(MembershipResponse::getMembership);
     }
 }

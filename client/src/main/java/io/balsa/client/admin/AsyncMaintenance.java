@@ -3,7 +3,7 @@ package io.balsa.client.admin;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
@@ -43,7 +43,7 @@ public final class AsyncMaintenance {
                         MaintenanceGrpc.getStatusMethod(),
                         StatusRequest.getDefaultInstance(),
                         new Target.One(member),
-                        Repeat.NEVER),
+                        RetryPolicy.NEVER),
                 time);
     }
 
@@ -52,7 +52,8 @@ public final class AsyncMaintenance {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
         return callContext
                 .call(
-                        CallRequest.anyone(ClusterGrpc.getMemberListMethod(), request, Repeat.READ),
+                        CallRequest.anyMember(
+                                ClusterGrpc.getMemberListMethod(), request, RetryPolicy.READ),
                         time)
                 .thenApply(MemberListResponse::getMembersList);
     }

@@ -13,20 +13,20 @@ public final class BlockingCalls {
     /// Waits for the response to a read.
     ///
     /// @throws CallFailure if the call fails, or the thread is interrupted
-    public static <T> T read(CompletableFuture<T> answer) {
-        return await(answer, false);
+    public static <T> T read(CompletableFuture<T> response) {
+        return await(response, false);
     }
 
     /// Waits for the response to a write.
     ///
     /// @throws CallFailure if the call fails, or the thread is interrupted
-    public static <T> T change(CompletableFuture<T> answer) {
-        return await(answer, true);
+    public static <T> T change(CompletableFuture<T> response) {
+        return await(response, true);
     }
 
-    private static <T> T await(CompletableFuture<T> answer, boolean changes) {
+    private static <T> T await(CompletableFuture<T> response, boolean changes) {
         try {
-            return answer.get();
+            return response.get();
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof CallFailure known
                     ? new CallFailure(

@@ -20,8 +20,8 @@ public record CallContext(
         ClientLog log,
         Connections connections,
         EndpointSelector endpointSelector,
-        Semaphore room,
-        AtomicBoolean isOfEtcd) {
+        Semaphore permits,
+        AtomicBoolean isEtcd) {
     public static CallContext of(ClientOptions options, ClientRuntime runtime) {
         var connections = new Connections(options, runtime);
         var log = new ClientLog(runtime);
@@ -39,7 +39,7 @@ public record CallContext(
     ///
     /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> call(CallRequest<Q, A> request, Duration time) {
-        if (!room.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return CompletableFuture.failedFuture(
                     new CallFailure(
                             FailureReason.OVERLOADED,
@@ -50,20 +50,20 @@ public record CallContext(
         }
         return new RetryingCall<>(request, this, time)
                 .start()
-                .whenComplete((answer, failure) -> room.release());
+                .whenComplete((response, failure) -> permits.release());
     }
 
     /// Calls Balsa's service, which has millisecond resolution, and falls back to etcd's if it is
     /// not implemented.
     public <A> CompletableFuture<A> inMillis(
             Supplier<CompletableFuture<A>> balsa, Supplier<CompletableFuture<A>> etcd) {
-        if (isOfEtcd.get()) {
+        if (isEtcd.get()) {
             return etcd.get();
         }
         return balsa.get()
                 .exceptionallyCompose(thrown -> {
                     if (FailureCauses.isCall(thrown, FailureReason.UNSUPPORTED)) {
-                        isOfEtcd.set(true);
+                        isEtcd.set(true);
                         return etcd.get();
                     }
                     return CompletableFuture.failedFuture(thrown);

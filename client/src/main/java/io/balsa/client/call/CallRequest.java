@@ -15,23 +15,24 @@ public record CallRequest<Q, A>(
         MethodDescriptor<Q, A> method,
         Q message,
         Target target,
-        Repeat repeat,
+        RetryPolicy retryPolicy,
         @Nullable IdempotencyKey once) {
     /// A request without a session.
-    public CallRequest(MethodDescriptor<Q, A> method, Q message, Target target, Repeat repeat) {
-        this(method, message, target, repeat, null);
+    public CallRequest(
+            MethodDescriptor<Q, A> method, Q message, Target target, RetryPolicy retryPolicy) {
+        this(method, message, target, retryPolicy, null);
     }
 
     /// A request that any member can serve.
-    public static <Q, A> CallRequest<Q, A> anyone(
-            MethodDescriptor<Q, A> method, Q message, Repeat repeat) {
-        return new CallRequest<>(method, message, new Target.Anyone(), repeat);
+    public static <Q, A> CallRequest<Q, A> anyMember(
+            MethodDescriptor<Q, A> method, Q message, RetryPolicy retryPolicy) {
+        return new CallRequest<>(method, message, new Target.AnyMember(), retryPolicy);
     }
 
     /// Which member a call is for.
     public sealed interface Target {
         /// Any member: the one that responded last, or the next one if that fails.
-        record Anyone() implements Target {}
+        record AnyMember() implements Target {}
 
         /// The members round-robin, except the known leader.
         record Followers() implements Target {}
@@ -44,17 +45,17 @@ public record CallRequest<Q, A>(
     }
 
     /// When a call may be retried.
-    public enum Repeat {
+    public enum RetryPolicy {
         /// Always: it is read-only.
         READ,
         /// Always: the cluster deduplicates it.
         ONCE,
         /// Always, because it is idempotent, but with a longer attempt timeout.
-        PATIENTLY,
+        IDEMPOTENT,
         /// Always, and without an attempt timeout: the member responds when an event occurs.
-        ENDLESSLY,
+        LONG_POLL,
         /// Only if the last attempt was definitely not applied.
-        IF_NOT_DONE,
+        IF_NOT_APPLIED,
         /// Never.
         NEVER;
 

@@ -46,7 +46,7 @@ public final class ClientLog {
         }
     }
 
-    void onAnswer(Endpoint member) {
+    void onSuccess(Endpoint member) {
         var known = failures.get(member);
         if (known != null) {
             known.end();

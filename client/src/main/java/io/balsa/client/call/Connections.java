@@ -29,9 +29,9 @@ public final class Connections implements AutoCloseable {
     /// The keepalive interval. If a member sends nothing for this long during a call, it is pinged,
     /// and the connection is closed if the ping times out. There is no other way to detect a hung
     /// or partitioned member.
-    private static final long QUIET_SECONDS_MAX = 10;
+    private static final long KEEPALIVE_SECONDS = 10;
 
-    private static final long ECHO_SECONDS_MAX = 5;
+    private static final long KEEPALIVE_TIMEOUT_SECONDS = 5;
 
     private static final long CLOSE_NANOS_MAX = SECONDS.toNanos(1);
 
@@ -51,7 +51,7 @@ public final class Connections implements AutoCloseable {
     }
 
     /// Whether it can connect to members that are not among the endpoints.
-    boolean reachesOthers() {
+    boolean canReachOthers() {
         return sockets != null;
     }
 
@@ -76,20 +76,20 @@ public final class Connections implements AutoCloseable {
     }
 
     /// Reconnects to unreachable members now. gRPC's own backoff is longer than the client's.
-    public synchronized void hurry() {
+    public synchronized void resetBackoff() {
         open.values().forEach(ManagedChannel::resetConnectBackoff);
     }
 
     /// The client address of a member from a leader hint; null if it is unknown, or there are too
     /// many connections.
     synchronized @Nullable Endpoint reachable(MemberAddress member) {
-        if (!reachesOthers()) {
+        if (!canReachOthers()) {
             return null;
         }
         try {
             var endpoint = Endpoint.parse(member.getClientAddress());
-            var hasRoom = open.containsKey(endpoint) || open.size() < MEMBERS_MAX;
-            return hasRoom ? endpoint : null;
+            var hasCapacity = open.containsKey(endpoint) || open.size() < MEMBERS_MAX;
+            return hasCapacity ? endpoint : null;
         } catch (IllegalArgumentException ignored) {
             return null;
         }
@@ -104,8 +104,8 @@ public final class Connections implements AutoCloseable {
                 channel(endpoint)
                         .executor(runtime::start)
                         .disableRetry()
-                        .keepAliveTime(QUIET_SECONDS_MAX, SECONDS)
-                        .keepAliveTimeout(ECHO_SECONDS_MAX, SECONDS)
+                        .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
+                        .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)
                         .maxInboundMessageSize(options.limits().responseBytesMax());
         var token = options.adminToken();
         if (token != null) {
@@ -130,7 +130,7 @@ public final class Connections implements AutoCloseable {
             for (var connection : closing) {
                 Results.ignore(connection.awaitTermination(end - System.nanoTime(), NANOSECONDS));
             }
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

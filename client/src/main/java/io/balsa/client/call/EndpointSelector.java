@@ -17,7 +17,7 @@ public final class EndpointSelector {
     private final ClientRuntime runtime;
     private final ClientLog log;
     private final AtomicInteger turn = new AtomicInteger();
-    private volatile Endpoint home;
+    private volatile Endpoint preferred;
     private volatile @Nullable Endpoint leader;
 
     EndpointSelector(
@@ -29,14 +29,14 @@ public final class EndpointSelector {
         this.connections = connections;
         this.runtime = runtime;
         this.log = log;
-        this.home = endpoints.get(0);
+        this.preferred = endpoints.get(0);
     }
 
     /// The backoff after this many consecutive failures; zero until every endpoint has been tried.
-    public long pauseNanos(Target target, int failedTries, RetryBackoff backoff) {
+    public long pauseNanos(Target target, int failureCount, RetryBackoff backoff) {
         var round = round(target);
-        return failedTries % round == 0
-                ? backoff.nanos(failedTries / round - 1, runtime.random())
+        return failureCount % round == 0
+                ? backoff.nanos(failureCount / round - 1, runtime.random())
                 : 0;
     }
 
@@ -46,8 +46,8 @@ public final class EndpointSelector {
     }
 
     /// The member that responded last; initially the first endpoint.
-    public Endpoint home() {
-        return home;
+    public Endpoint preferred() {
+        return preferred;
     }
 
     /// The first member to try, or null if the leader must be discovered.
@@ -57,12 +57,12 @@ public final class EndpointSelector {
         } else if (target instanceof Target.Followers) {
             return follower();
         }
-        return searchesLeader(target) ? leader : home;
+        return searchesLeader(target) ? leader : preferred;
     }
 
     /// An in-process member forwards changes to the leader.
     private boolean searchesLeader(Target target) {
-        return target instanceof Target.Leader && connections.reachesOthers();
+        return target instanceof Target.Leader && connections.canReachOthers();
     }
 
     private Endpoint follower() {
@@ -94,10 +94,10 @@ public final class EndpointSelector {
     }
 
     /// Records a successful response from this member.
-    public void answered(Target target, Endpoint endpoint) {
-        log.onAnswer(endpoint);
-        if (target instanceof Target.Anyone) {
-            home = endpoint;
+    public void onSuccess(Target target, Endpoint endpoint) {
+        log.onSuccess(endpoint);
+        if (target instanceof Target.AnyMember) {
+            preferred = endpoint;
         } else if (target instanceof Target.Leader) {
             leader = endpoint;
         }

@@ -17,7 +17,7 @@ record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
     private static final String PREFIX = "etcdserver: ";
     private static final String TIMED_OUT = "request timed out";
 
-    private static final Map<String, FailureReason> REFUSALS =
+    private static final Map<String, FailureReason> REJECTIONS =
             Map.ofEntries(
                     Map.entry("no leader", FailureReason.NO_LEADER),
                     Map.entry("leader changed", FailureReason.NO_LEADER),
@@ -44,7 +44,7 @@ record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
         if (message.startsWith(TIMED_OUT)) {
             return new EtcdFailure(FailureReason.TIMED_OUT, true);
         }
-        var refusal = REFUSALS.get(message);
-        return refusal == null ? null : new EtcdFailure(refusal, false);
+        var rejection = REJECTIONS.get(message);
+        return rejection == null ? null : new EtcdFailure(rejection, false);
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.KVServiceGrpc;
@@ -30,12 +30,12 @@ public final class ExactlyOnceWriter {
     private static final double OPENING_SHARE = 0.95;
 
     private final CallContext callContext;
-    private final Semaphore room;
+    private final Semaphore permits;
     private @Nullable CompletableFuture<Session> session;
 
     public ExactlyOnceWriter(CallContext callContext) {
         this.callContext = callContext;
-        this.room = new Semaphore(callContext.options().limits().pendingWritesMax());
+        this.permits = new Semaphore(callContext.options().limits().pendingWritesMax());
     }
 
     /// Sends a write.
@@ -43,12 +43,12 @@ public final class ExactlyOnceWriter {
     /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> write(
             MethodDescriptor<Q, A> method, Q message, Duration time) {
-        if (!room.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return CompletableFuture.failedFuture(
                     Session.full(callContext.options().limits().pendingWritesMax()));
         }
         return writeOnce(new Write<>(method, message), time)
-                .whenComplete((answer, failure) -> room.release());
+                .whenComplete((response, failure) -> permits.release());
     }
 
     private record Write<Q, A>(MethodDescriptor<Q, A> method, Q message) {}
@@ -92,18 +92,20 @@ public final class ExactlyOnceWriter {
     }
 
     private <Q, A> CompletableFuture<A> send(Session session, Write<Q, A> write, Duration time) {
-        var anyone = new Target.Anyone();
+        var anyMember = new Target.AnyMember();
         if (session.equals(Session.NONE)) {
             return callContext.call(
-                    new CallRequest<>(write.method, write.message, anyone, Repeat.IF_NOT_DONE),
+                    new CallRequest<>(
+                            write.method, write.message, anyMember, RetryPolicy.IF_NOT_APPLIED),
                     time);
         }
         var once = session.begin();
         return callContext
                 .call(
-                        new CallRequest<>(write.method, write.message, anyone, Repeat.ONCE, once),
+                        new CallRequest<>(
+                                write.method, write.message, anyMember, RetryPolicy.ONCE, once),
                         time)
-                .whenComplete((answer, failure) -> session.end(once));
+                .whenComplete((response, failure) -> session.end(once));
     }
 
     /// The open session, or the one that is being opened.
@@ -134,12 +136,13 @@ public final class ExactlyOnceWriter {
         var time = Duration.ofNanos((long) (options.timeout().toNanos() * OPENING_SHARE));
         return callContext
                 .call(
-                        CallRequest.anyone(KVServiceGrpc.getExecuteMethod(), request, Repeat.ONCE),
+                        CallRequest.anyMember(
+                                KVServiceGrpc.getExecuteMethod(), request, RetryPolicy.ONCE),
                         time)
-                .whenComplete((answer, failure) -> opened.end(once))
-                .handle((answer, thrown) -> {
+                .whenComplete((response, failure) -> opened.end(once))
+                .handle((response, thrown) -> {
                     if (thrown == null) {
-                        opened.onOpened(answer.getRevision());
+                        opened.onOpened(response.getRevision());
                         return opened;
                     }
                     var failure = failure(thrown);
@@ -162,8 +165,8 @@ public final class ExactlyOnceWriter {
         }
         var failure = failure(thrown);
         if (failure.reason() == FailureReason.TIMED_OUT) {
-            var told = failure.getCause() instanceof CallFailure known ? known : null;
-            return CallFailure.timedOut(time, told, false);
+            var lastError = failure.getCause() instanceof CallFailure known ? known : null;
+            return CallFailure.timedOut(time, lastError, false);
         }
         return failure.asNotApplied();
     }

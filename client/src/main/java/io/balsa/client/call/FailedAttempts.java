@@ -35,7 +35,7 @@ final class FailedAttempts {
     }
 
     /// Null if no attempt has failed.
-    @Nullable CallFailure mostTelling() {
+    @Nullable CallFailure mostInformative() {
         return last.values().stream().max(comparingInt(FailedAttempts::weight)).orElse(ofAll);
     }
 

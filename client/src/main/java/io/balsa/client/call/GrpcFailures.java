@@ -36,25 +36,27 @@ public final class GrpcFailures {
         var status = Status.fromThrowable(thrown);
         var trailers = Status.trailersFromThrowable(thrown);
         var detail = trailers == null ? null : trailers.get(DETAIL);
-        var said = requireNonNullElse(status.getDescription(), status.getCode().name());
+        var description = requireNonNullElse(status.getDescription(), status.getCode().name());
         if (detail != null && !detail.getMessage().isEmpty()) {
-            said = detail.getMessage();
+            description = detail.getMessage();
         }
-        var words = "%s: %s".formatted(endpoint, said);
+        var message = "%s: %s".formatted(endpoint, description);
         if (detail == null) {
             var known = EtcdFailure.of(status);
-            var doubt = known == null ? mayHaveHappened(status) : known.mayHaveHappened();
+            var isIndeterminate = known == null ? mayHaveHappened(status) : known.mayHaveHappened();
             return new CallFailure(
                             known == null ? reason(status) : known.reason(),
-                            silence(status, endpoint, words),
-                            changes && doubt,
+                            describe(status, endpoint, message),
+                            changes && isIndeterminate,
                             null,
                             thrown)
                     .at(endpoint);
         }
         return new CallFailure(
-                        isLoginExpired(said) ? FailureReason.LOGIN_EXPIRED : reason(detail, status),
-                        words,
+                        isLoginExpired(description)
+                                ? FailureReason.LOGIN_EXPIRED
+                                : reason(detail, status),
+                        message,
                         changes && detail.getMayHaveHappened(),
                         detail.hasLeader() ? detail.getLeader() : null,
                         thrown)
@@ -67,11 +69,11 @@ public final class GrpcFailures {
                 || message.endsWith(EtcdFailure.OLD_TOKEN);
     }
 
-    private static String silence(Status status, Endpoint endpoint, String words) {
+    private static String describe(Status status, Endpoint endpoint, String message) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
             return "%s: timed out".formatted(endpoint);
         }
-        if (isAnswerTooLarge(status)) {
+        if (isResponseTooLarge(status)) {
             return ("%s: the response is larger than ClientLimits.responseBytesMax:"
                             + " request fewer keys")
                     .formatted(endpoint);
@@ -87,14 +89,14 @@ public final class GrpcFailures {
             return "%s: connection refused".formatted(endpoint);
         }
         if (cause == null) {
-            return words;
+            return message;
         }
         if (("" + cause.getMessage()).startsWith(NO_HTTP_2)) {
             return "%s: no HTTP/2 response in plaintext: does it require TLS?".formatted(endpoint);
         }
         return TlsFailures.explain(cause)
                 .map(why -> "%s: %s".formatted(endpoint, why))
-                .orElseGet(() -> "%s (%s)".formatted(words, cause.getMessage()));
+                .orElseGet(() -> "%s (%s)".formatted(message, cause.getMessage()));
     }
 
     private static FailureReason reason(ErrorDetail detail, Status status) {
@@ -128,7 +130,7 @@ public final class GrpcFailures {
             case UNAVAILABLE, CANCELLED -> FailureReason.UNREACHABLE;
             case DEADLINE_EXCEEDED -> FailureReason.TIMED_OUT;
             case RESOURCE_EXHAUSTED ->
-                    isAnswerTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.OVERLOADED;
+                    isResponseTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.OVERLOADED;
             case INVALID_ARGUMENT ->
                     isRequestTooLarge(status) ? FailureReason.TOO_LARGE : FailureReason.INVALID;
             case OUT_OF_RANGE ->
@@ -148,7 +150,7 @@ public final class GrpcFailures {
 
     /// The client's own gRPC rejects oversized responses. All other exhausted resources are
     /// transient.
-    private static boolean isAnswerTooLarge(Status status) {
+    private static boolean isResponseTooLarge(Status status) {
         return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && requireNonNullElse(status.getDescription(), "").contains("exceeds maximum size");
     }

@@ -33,11 +33,11 @@ final class LeaderSearch {
     /// block.
     private final ReentrantLock lock = new ReentrantLock();
 
-    private final List<String> words = new ArrayList<>();
+    private final List<String> reports = new ArrayList<>();
     private @Nullable Endpoint best;
     private long bestTerm = -1;
-    private boolean isAnyoneThere;
-    private int outsiders;
+    private boolean hasResponse;
+    private int nonMembers;
 
     private LeaderSearch(Connections connections, List<Endpoint> endpoints) {
         this.connections = connections;
@@ -57,13 +57,13 @@ final class LeaderSearch {
             ClientCalls.asyncUnaryCall(
                     connections.to(endpoint).newCall(AdminServiceGrpc.getStatusMethod(), options),
                     StatusRequest.getDefaultInstance(),
-                    search.new Listening(endpoint));
+                    search.new StatusObserver(endpoint));
         }
         return search.result;
     }
 
     private void onStatus(Endpoint endpoint, MemberStatus status) {
-        isAnyoneThere = true;
+        hasResponse = true;
         if (status.getRole() == Role.ROLE_LEADER) {
             if (status.getTerm() > bestTerm) {
                 best = endpoint;
@@ -73,14 +73,14 @@ final class LeaderSearch {
                 result.complete(endpoint);
             }
         }
-        onWord(endpoint, status);
+        onLeaderHint(endpoint, status);
     }
 
     /// If the leader is not among the endpoints, other members may know its address.
-    private void onWord(Endpoint endpoint, MemberStatus status) {
+    private void onLeaderHint(Endpoint endpoint, MemberStatus status) {
         var leader = status.getLeader();
-        if (isOutside(status)) {
-            outsiders++;
+        if (isNonMember(status)) {
+            nonMembers++;
             end("%s does not belong to a cluster".formatted(endpoint));
             return;
         }
@@ -97,7 +97,7 @@ final class LeaderSearch {
     }
 
     /// Whether the member does not belong to a cluster.
-    private static boolean isOutside(MemberStatus status) {
+    private static boolean isNonMember(MemberStatus status) {
         return !status.hasLeader()
                 && (status.getRole() == Role.ROLE_NOT_A_MEMBER
                         || status.getRole() == Role.ROLE_REMOVED);
@@ -112,9 +112,9 @@ final class LeaderSearch {
         }
     }
 
-    private void end(String word) {
-        words.add(word);
-        if (words.size() < endpoints.size()) {
+    private void end(String report) {
+        reports.add(report);
+        if (reports.size() < endpoints.size()) {
             return;
         }
         if (best != null) {
@@ -123,22 +123,22 @@ final class LeaderSearch {
             result.completeExceptionally(
                     new CallFailure(
                             reason(),
-                            "no leader among the endpoints: " + String.join("; ", words),
+                            "no leader among the endpoints: " + String.join("; ", reports),
                             false));
         }
     }
 
     private FailureReason reason() {
-        if (outsiders == endpoints.size()) {
+        if (nonMembers == endpoints.size()) {
             return FailureReason.NOT_A_MEMBER;
         }
-        return isAnyoneThere ? FailureReason.NO_LEADER : FailureReason.UNREACHABLE;
+        return hasResponse ? FailureReason.NO_LEADER : FailureReason.UNREACHABLE;
     }
 
-    private final class Listening implements StreamObserver<MemberStatus> {
+    private final class StatusObserver implements StreamObserver<MemberStatus> {
         private final Endpoint endpoint;
 
-        Listening(Endpoint endpoint) {
+        StatusObserver(Endpoint endpoint) {
             this.endpoint = endpoint;
         }
 

@@ -67,7 +67,7 @@ final class LoginInterceptor implements ClientInterceptor {
                                             if (failure == null) {
                                                 applier.apply(headers(token));
                                             } else {
-                                                applier.fail(refusal(failure));
+                                                applier.fail(rejection(failure));
                                             }
                                         }));
                     }
@@ -107,7 +107,7 @@ final class LoginInterceptor implements ClientInterceptor {
     }
 
     /// gRPC treats most status codes from call credentials as programming errors.
-    private static Status refusal(Throwable failure) {
+    private static Status rejection(Throwable failure) {
         var status = Status.fromThrowable(failure);
         return status.getCode() == Status.Code.INVALID_ARGUMENT
                 ? Status.UNAUTHENTICATED.withDescription(status.getDescription())

@@ -30,7 +30,7 @@ final class RetryingCall<Q, A> {
     private final long startNanos;
     private final CompletableFuture<A> result = new CompletableFuture<>();
     private final FailedAttempts failedAttempts;
-    private int failedTries;
+    private int failureCount;
     private boolean mayHaveHappened;
 
     RetryingCall(CallRequest<Q, A> request, CallContext callContext, Duration time) {
@@ -45,12 +45,12 @@ final class RetryingCall<Q, A> {
     }
 
     CompletableFuture<A> start() {
-        go(endpointSelector.first(request.target()));
+        dispatch(endpointSelector.first(request.target()));
         return result;
     }
 
     /// @param endpoint the member to try, or null to discover the leader first
-    private void go(@Nullable Endpoint endpoint) {
+    private void dispatch(@Nullable Endpoint endpoint) {
         if (endpoint != null) {
             attempt(endpoint);
             return;
@@ -74,7 +74,7 @@ final class RetryingCall<Q, A> {
     /// The search has queried all members, so this counts as a round.
     private void onNoLeader(CallFailure failure) {
         var round = endpointSelector.round(request.target());
-        failedTries += round - failedTries % round;
+        failureCount += round - failureCount % round;
         failedAttempts.addOfAll(failure);
         retry(null);
     }
@@ -86,10 +86,10 @@ final class RetryingCall<Q, A> {
     private void attempt(Endpoint endpoint) {
         var left = leftNanos();
         if (left <= 0) {
-            fail(late());
+            fail(timedOut());
             return;
         }
-        var nanos = share(left);
+        var nanos = attemptNanos(left);
         try {
             var connection =
                     request.target() instanceof Target.One
@@ -100,11 +100,11 @@ final class RetryingCall<Q, A> {
             var call =
                     once == null
                             ? connection.newCall(request.method(), callOptions)
-                            : SessionHeader.of(once, failedTries == 0)
+                            : SessionHeader.of(once, failureCount == 0)
                                     .interceptCall(request.method(), callOptions, connection);
             var isCutShort = nanos < options.attemptTimeout().toNanos();
-            var answer = new Answer(endpoint, isCutShort);
-            ClientCalls.asyncUnaryCall(call, request.message(), answer);
+            var observer = new AttemptObserver(endpoint, isCutShort);
+            ClientCalls.asyncUnaryCall(call, request.message(), observer);
         } catch (CallFailure closed) {
             fail(closed);
         }
@@ -112,12 +112,12 @@ final class RetryingCall<Q, A> {
 
     /// The timeout of one attempt. An admin change may take long, but not the whole timeout:
     /// otherwise a hung leader would leave no time for its successor.
-    private long share(long left) {
-        return switch (request.repeat()) {
+    private long attemptNanos(long left) {
+        return switch (request.retryPolicy()) {
             case READ, ONCE -> Math.min(left, options.attemptTimeout().toNanos());
-            case PATIENTLY ->
+            case IDEMPOTENT ->
                     Math.min(left, Math.max(options.attemptTimeout().toNanos(), left / 2));
-            case ENDLESSLY, IF_NOT_DONE, NEVER -> left;
+            case LONG_POLL, IF_NOT_APPLIED, NEVER -> left;
         };
     }
 
@@ -125,14 +125,14 @@ final class RetryingCall<Q, A> {
     ///   timeout uninformative
     private void onFailure(Endpoint endpoint, CallFailure failure, boolean wasCutShort) {
         mayHaveHappened |= failure.mayHaveHappened();
-        if (!connections.isClosed() && !isWorthAnotherTry(failure)) {
+        if (!connections.isClosed() && !isRetryable(failure)) {
             fail(failure);
             return;
         }
-        failedTries++;
+        failureCount++;
         if (!wasCutShort
                 || failure.reason() != FailureReason.TIMED_OUT
-                || failedAttempts.mostTelling() == null) {
+                || failedAttempts.mostInformative() == null) {
             failedAttempts.add(endpoint, failure);
         }
         retry(endpointSelector.next(request.target(), endpoint, failure));
@@ -143,36 +143,36 @@ final class RetryingCall<Q, A> {
             fail(new CallFailure(FailureReason.CLOSED, "the client was closed", mayHaveHappened));
             return;
         }
-        var told = failedAttempts.mostTelling();
-        if (told != null && failedAttempts.areFinal()) {
-            fail(told);
+        var lastError = failedAttempts.mostInformative();
+        if (lastError != null && failedAttempts.areFinal()) {
+            fail(lastError);
             return;
         }
-        var delay = endpointSelector.pauseNanos(request.target(), failedTries, options.backoff());
+        var delay = endpointSelector.pauseNanos(request.target(), failureCount, options.backoff());
         if (delay == 0) {
-            go(next);
+            dispatch(next);
             return;
         }
         if (delay >= leftNanos()) {
-            fail(late());
+            fail(timedOut());
             return;
         }
-        connections.hurry();
-        runtime.startAfter(delay, () -> go(next));
+        connections.resetBackoff();
+        runtime.startAfter(delay, () -> dispatch(next));
     }
 
-    private boolean isWorthAnotherTry(CallFailure failure) {
+    private boolean isRetryable(CallFailure failure) {
         var isAllowed =
-                switch (request.repeat()) {
-                    case READ, ONCE, PATIENTLY, ENDLESSLY -> true;
-                    case IF_NOT_DONE -> !failure.mayHaveHappened();
+                switch (request.retryPolicy()) {
+                    case READ, ONCE, IDEMPOTENT, LONG_POLL -> true;
+                    case IF_NOT_APPLIED -> !failure.mayHaveHappened();
                     case NEVER -> false;
                 };
         return isAllowed && failure.reason().isTransient();
     }
 
-    private CallFailure late() {
-        return CallFailure.timedOut(time, failedAttempts.mostTelling(), mayHaveHappened);
+    private CallFailure timedOut() {
+        return CallFailure.timedOut(time, failedAttempts.mostInformative(), mayHaveHappened);
     }
 
     private void fail(CallFailure failure) {
@@ -180,13 +180,13 @@ final class RetryingCall<Q, A> {
     }
 
     /// Receives the response to one attempt.
-    private final class Answer implements StreamObserver<A> {
+    private final class AttemptObserver implements StreamObserver<A> {
         private final Endpoint endpoint;
         private final boolean isCutShort;
-        private final long askedAt = runtime.nanoTime();
+        private final long startedAt = runtime.nanoTime();
         private @Nullable A message;
 
-        Answer(Endpoint endpoint, boolean isCutShort) {
+        AttemptObserver(Endpoint endpoint, boolean isCutShort) {
             this.endpoint = endpoint;
             this.isCutShort = isCutShort;
         }
@@ -198,14 +198,14 @@ final class RetryingCall<Q, A> {
 
         @Override
         public void onError(Throwable thrown) {
-            var failure = GrpcFailures.of(thrown, endpoint, request.repeat().changes());
-            tell(Optional.of(failure.reason()));
+            var failure = GrpcFailures.of(thrown, endpoint, request.retryPolicy().changes());
+            report(Optional.of(failure.reason()));
             onFailure(endpoint, failure, isCutShort);
         }
 
-        private void tell(Optional<FailureReason> failure) {
+        private void report(Optional<FailureReason> failure) {
             var method = request.method().getFullMethodName();
-            var time = Duration.ofNanos(runtime.nanoTime() - askedAt);
+            var time = Duration.ofNanos(runtime.nanoTime() - startedAt);
             options.observer().onEnd(new ClientOptions.Attempt(method, endpoint, time, failure));
         }
 
@@ -215,8 +215,8 @@ final class RetryingCall<Q, A> {
                 onError(Status.INTERNAL.withDescription("empty response").asException());
                 return;
             }
-            tell(Optional.empty());
-            endpointSelector.answered(request.target(), endpoint);
+            report(Optional.empty());
+            endpointSelector.onSuccess(request.target(), endpoint);
             result.complete(message);
         }
     }

@@ -21,19 +21,19 @@ final class Session {
     private static final int NAME_BYTES = 16;
 
     private final ByteString name;
-    private final int unansweredMax;
-    private final TreeSet<Long> unanswered = new TreeSet<>();
+    private final int pendingMax;
+    private final TreeSet<Long> pending = new TreeSet<>();
     private long next;
     private long seenRevision;
 
     /// A new session, which the store does not know yet.
-    Session(int unansweredMax, SecureRandom random) {
-        this(name(random), unansweredMax);
+    Session(int pendingMax, SecureRandom random) {
+        this(name(random), pendingMax);
     }
 
-    private Session(ByteString name, int unansweredMax) {
+    private Session(ByteString name, int pendingMax) {
         this.name = name;
-        this.unansweredMax = unansweredMax;
+        this.pendingMax = pendingMax;
     }
 
     private static ByteString name(SecureRandom random) {
@@ -58,30 +58,30 @@ final class Session {
     ///
     /// @throws CallFailure if too many writes are pending
     synchronized IdempotencyKey begin() {
-        if (!unanswered.isEmpty() && next - unanswered.first() >= unansweredMax) {
-            throw full(unansweredMax);
+        if (!pending.isEmpty() && next - pending.first() >= pendingMax) {
+            throw full(pendingMax);
         }
         var serial = next++;
-        unanswered.add(serial);
+        pending.add(serial);
         return IdempotencyKey.newBuilder()
                 .setClientId(name)
                 .setSerial(serial)
-                .setAcknowledgedBelow(unanswered.first())
+                .setAcknowledgedBelow(pending.first())
                 .setSeenRevision(seenRevision)
                 .build();
     }
 
-    static CallFailure full(int unansweredMax) {
+    static CallFailure full(int pendingMax) {
         return new CallFailure(
                 FailureReason.OVERLOADED,
                 ("too many writes since the oldest pending one (limit: %d): wait"
                                 + " for it to complete")
-                        .formatted(unansweredMax),
+                        .formatted(pendingMax),
                 false);
     }
 
     /// The response to this write is no longer needed.
     synchronized void end(IdempotencyKey once) {
-        unanswered.remove(once.getSerial());
+        pending.remove(once.getSerial());
     }
 }

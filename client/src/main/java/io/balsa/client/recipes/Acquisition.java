@@ -42,7 +42,7 @@ import java.util.concurrent.CompletionException;
 final class Acquisition {
     private final AsyncKeys keys;
     private final AsyncLeases leases;
-    private final Wish wish;
+    private final Request request;
     private final StateListeners listeners = new StateListeners();
     private final CompletableFuture<Void> isBehind = new CompletableFuture<>();
     private final CompletableFuture<HeldLock> result = new CompletableFuture<>();
@@ -50,17 +50,17 @@ final class Acquisition {
     /// What to acquire.
     ///
     /// @param value the value of its keys, visible to other clients
-    record Wish(List<Queue> queues, String value, Duration ttl) {}
+    record Request(List<Queue> queues, String value, Duration ttl) {}
 
-    private Acquisition(AsyncKeys keys, AsyncLeases leases, Wish wish) {
+    private Acquisition(AsyncKeys keys, AsyncLeases leases, Request request) {
         this.keys = keys;
         this.leases = leases;
-        this.wish = wish;
+        this.request = request;
     }
 
-    static Acquisition begin(AsyncKeys keys, AsyncLeases leases, Wish wish) {
-        var acquisition = new Acquisition(keys, leases, wish);
-        var lease = leases.keepAlive(wish.ttl, acquisition.listeners);
+    static Acquisition begin(AsyncKeys keys, AsyncLeases leases, Request request) {
+        var acquisition = new Acquisition(keys, leases, request);
+        var lease = leases.keepAlive(request.ttl, acquisition.listeners);
         Results.ignore(lease.thenAccept(acquisition::enter).exceptionally(acquisition::fail));
         Results.ignore(
                 acquisition.result.whenComplete((held, failure) -> {
@@ -84,11 +84,11 @@ final class Acquisition {
     }
 
     /// Waits until all locks are held. The timeout starts once the lock turns out to be contended.
-    Optional<HeldLock> await(Duration patience) {
+    Optional<HeldLock> await(Duration timeout) {
         try {
             Results.ignore(BlockingCalls.change(CompletableFuture.anyOf(result, isBehind)));
-            var late = result.copy().completeOnTimeout(null, patience.toNanos(), NANOSECONDS);
-            var held = Optional.ofNullable(BlockingCalls.change(late));
+            var timed = result.copy().completeOnTimeout(null, timeout.toNanos(), NANOSECONDS);
+            var held = Optional.ofNullable(BlockingCalls.change(timed));
             return held.isEmpty() && !result.cancel(false) ? Optional.of(result.join()) : held;
         } finally {
             result.cancel(false);
@@ -96,8 +96,8 @@ final class Acquisition {
     }
 
     /// The non-blocking form of [#await(Duration)].
-    CompletableFuture<Optional<HeldLock>> awaitAsync(Duration patience) {
-        var later = CompletableFuture.delayedExecutor(patience.toNanos(), NANOSECONDS);
+    CompletableFuture<Optional<HeldLock>> awaitAsync(Duration timeout) {
+        var later = CompletableFuture.delayedExecutor(timeout.toNanos(), NANOSECONDS);
         Results.ignore(isBehind.thenRunAsync(() -> result.cancel(false), later));
         return result.handle((held, failure) -> {
             if (failure == null) {
@@ -131,16 +131,16 @@ final class Acquisition {
         }
         Results.ignore(lease.end().whenComplete((nothing, thrown) -> fail(ended(lease, thrown))));
         var steps = new ArrayList<Operation>();
-        wish.queues.forEach(queue -> steps.add(Operation.range(queue.predecessors())));
-        var value = ByteString.copyFromUtf8(wish.value);
-        for (var queue : wish.queues) {
+        request.queues.forEach(queue -> steps.add(Operation.range(queue.predecessors())));
+        var value = ByteString.copyFromUtf8(request.value);
+        for (var queue : request.queues) {
             steps.add(Operation.put(queue.key(lease.id()), value, lease.id()));
         }
         Results.ignore(
                 keys.commit(Transaction.of(steps.toArray(Operation[]::new)))
                         .thenAccept(entered -> {
-                            var place = new Place(lease, entered.origin().revision());
-                            proceed(place, entered, 0);
+                            var position = new Position(lease, entered.origin().revision());
+                            proceed(position, entered, 0);
                         })
                         .exceptionally(this::fail));
     }
@@ -155,23 +155,23 @@ final class Acquisition {
     }
 
     /// @param revision the create revision of its keys
-    private record Place(KeptLease lease, long revision) {}
+    private record Position(KeptLease lease, long revision) {}
 
     /// @param first the index of the operation that read the predecessors in the first queue
-    private void proceed(Place place, Committed seen, int first) {
-        for (var i = 0; i < wish.queues.size(); i++) {
+    private void proceed(Position position, Committed seen, int first) {
+        for (var i = 0; i < request.queues.size(); i++) {
             var ahead = seen.page(first + i).keyValues();
-            if (ahead.size() >= wish.queues.get(i).permits()) {
-                await(place, range(wish.queues.get(i), ahead), seen.origin().revision());
+            if (ahead.size() >= request.queues.get(i).permits()) {
+                await(position, range(request.queues.get(i), ahead), seen.origin().revision());
                 return;
             }
         }
-        if (place.lease.state() == LeaseState.LOST) {
-            fail(ended(place.lease, null));
+        if (position.lease.state() == LeaseState.LOST) {
+            fail(ended(position.lease, null));
             return;
         }
-        var key = wish.queues.get(0).key(place.lease.id());
-        result.complete(new HeldLock(key, place.revision, place.lease, leases, listeners));
+        var key = request.queues.get(0).key(position.lease.id());
+        result.complete(new HeldLock(key, position.revision, position.lease, leases, listeners));
     }
 
     /// The keys to watch: the immediate predecessor, or all of them if there are several permits.
@@ -182,7 +182,7 @@ final class Acquisition {
     }
 
     /// Checks again when a predecessor's key is deleted.
-    private void await(Place place, KeyRange ahead, long revision) {
+    private void await(Position position, KeyRange ahead, long revision) {
         isBehind.complete(null);
         var gone = new CompletableFuture<Void>();
         var watch =
@@ -197,7 +197,7 @@ final class Acquisition {
         Results.ignore(
                 CompletableFuture.anyOf(gone, compacted(watch), result)
                         .whenComplete((nothing, thrown) -> watch.close())
-                        .thenRun(() -> look(place))
+                        .thenRun(() -> recheck(position))
                         .exceptionally(this::fail));
     }
 
@@ -210,23 +210,24 @@ final class Acquisition {
                                 : CompletableFuture.failedFuture(thrown));
     }
 
-    private void look(Place place) {
+    private void recheck(Position position) {
         if (result.isDone()) {
             return;
         }
         var steps = new ArrayList<Operation>();
-        var own = wish.queues.get(0).key(place.lease.id());
+        var own = request.queues.get(0).key(position.lease.id());
         steps.add(Operation.range(RangeQuery.of(KeyRange.of(own))));
-        for (var queue : wish.queues) {
-            steps.add(Operation.range(queue.predecessors().createdBetween(0, place.revision - 1)));
+        for (var queue : request.queues) {
+            steps.add(
+                    Operation.range(queue.predecessors().createdBetween(0, position.revision - 1)));
         }
         Results.ignore(
                 keys.commit(Transaction.of(steps.toArray(Operation[]::new)))
                         .thenAccept(seen -> {
                             if (seen.page(0).first().isEmpty()) {
-                                fail(ended(place.lease, null));
+                                fail(ended(position.lease, null));
                             } else {
-                                proceed(place, seen, 1);
+                                proceed(position, seen, 1);
                             }
                         })
                         .exceptionally(this::fail));

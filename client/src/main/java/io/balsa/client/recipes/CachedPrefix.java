@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 /// it contains all earlier writes. While no member is reachable, it keeps its last state.
 public final class CachedPrefix implements AutoCloseable {
     /// The retry interval for progress requests, which are lost if the member fails.
-    private static final long ASK_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long PROGRESS_RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AsyncKeys keys;
     private final ClientRuntime runtime;
@@ -46,7 +46,7 @@ public final class CachedPrefix implements AutoCloseable {
     private volatile boolean hasEnded;
 
     /// Held while notifying listeners, so that none sees an older state after a newer one.
-    private final Lock telling = new ReentrantLock();
+    private final Lock notifyLock = new ReentrantLock();
 
     // The fields below are guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
@@ -116,12 +116,12 @@ public final class CachedPrefix implements AutoCloseable {
     /// Calls a listener with the state, now and after every change. Changes may be coalesced. It
     /// may block, which delays later changes.
     public void onChange(Consumer<State> listener) {
-        telling.lock();
+        notifyLock.lock();
         try {
             listeners.add(listener);
             listener.accept(state());
         } finally {
-            telling.unlock();
+            notifyLock.unlock();
         }
     }
 
@@ -129,12 +129,12 @@ public final class CachedPrefix implements AutoCloseable {
     /// own write.
     ///
     /// @return false on timeout
-    public boolean await(long revision, Duration patience) {
+    public boolean await(long revision, Duration timeout) {
         var reached = awaitAsync(revision);
         try {
             return BlockingCalls.read(
                     reached.thenApply(nothing -> true)
-                            .completeOnTimeout(false, patience.toNanos(), NANOSECONDS));
+                            .completeOnTimeout(false, timeout.toNanos(), NANOSECONDS));
         } catch (CallFailure endedOrInterrupted) {
             return false;
         } finally {
@@ -163,7 +163,7 @@ public final class CachedPrefix implements AutoCloseable {
             runtime.start(() -> waiter.reached.completeExceptionally(ended));
         } else {
             follower.requestProgress();
-            runtime.startAfter(ASK_NANOS, () -> requestProgress(waiter));
+            runtime.startAfter(PROGRESS_RETRY_NANOS, () -> requestProgress(waiter));
         }
     }
 
@@ -171,10 +171,10 @@ public final class CachedPrefix implements AutoCloseable {
     ///
     /// @return false on timeout
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
-    public boolean refresh(Duration patience) {
+    public boolean refresh(Duration timeout) {
         var now = RangeQuery.of(range).with(RangeQuery.Content.COUNT);
         var latest = BlockingCalls.read(keys.range(now)).origin().revision();
-        return await(latest, patience);
+        return await(latest, timeout);
     }
 
     /// Completes when the cache is no longer updated: normally if it was closed, otherwise with the
@@ -196,7 +196,7 @@ public final class CachedPrefix implements AutoCloseable {
 
     private synchronized void replace(List<KeyValue> copied, long copiedRevision) {
         keyValues = newMap();
-        copied.forEach(pair -> keyValues.put(pair.key(), pair));
+        copied.forEach(keyValue -> keyValues.put(keyValue.key(), keyValue));
         move(copiedRevision);
     }
 
@@ -227,25 +227,25 @@ public final class CachedPrefix implements AutoCloseable {
         @Override
         public void onSnapshot(List<KeyValue> copied, long copiedRevision) {
             replace(copied, copiedRevision);
-            tell();
+            notifyListeners();
         }
 
         @Override
         public void onChanges(KeyChanges changes) {
             apply(changes);
             if (!changes.changes().isEmpty()) {
-                tell();
+                notifyListeners();
             }
         }
 
-        private void tell() {
+        private void notifyListeners() {
             if (!listeners.isEmpty()) {
-                telling.lock();
+                notifyLock.lock();
                 try {
                     var now = state();
                     listeners.forEach(listener -> listener.accept(now));
                 } finally {
-                    telling.unlock();
+                    notifyLock.unlock();
                 }
             }
         }

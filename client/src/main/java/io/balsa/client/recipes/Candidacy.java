@@ -131,7 +131,7 @@ public final class Candidacy implements AutoCloseable {
             if (!thread.equals(Thread.currentThread())) {
                 thread.join();
             }
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

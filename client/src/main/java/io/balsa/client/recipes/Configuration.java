@@ -41,8 +41,8 @@ public final class Configuration<T> implements AutoCloseable {
 
     private Settings settings(CachedPrefix.State state) {
         var values = new HashMap<String, String>();
-        for (KeyValue pair : state.keyValues().values()) {
-            values.put(pair.name().substring(prefixLength), pair.text());
+        for (KeyValue keyValue : state.keyValues().values()) {
+            values.put(keyValue.name().substring(prefixLength), keyValue.text());
         }
         return new Settings(values, state.revision());
     }

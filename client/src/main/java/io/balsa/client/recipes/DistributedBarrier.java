@@ -48,62 +48,62 @@ public final class DistributedBarrier {
     /// Waits until the barrier is released; returns immediately if it is not set.
     ///
     /// @return false on timeout
-    public boolean await(Duration patience) {
-        var lifted = awaitAsync();
+    public boolean await(Duration timeout) {
+        var released = awaitAsync();
         try {
             return BlockingCalls.read(
-                    lifted.thenApply(nothing -> true)
-                            .completeOnTimeout(false, patience.toNanos(), NANOSECONDS));
+                    released.thenApply(nothing -> true)
+                            .completeOnTimeout(false, timeout.toNanos(), NANOSECONDS));
         } finally {
-            lifted.cancel(false);
+            released.cancel(false);
         }
     }
 
     /// The non-blocking form of [#await], without a timeout. Cancel the future to stop waiting.
     public CompletableFuture<Void> awaitAsync() {
-        var lifted = new CompletableFuture<Void>();
-        look(lifted, Long.MAX_VALUE);
-        return lifted;
+        var released = new CompletableFuture<Void>();
+        check(released, Long.MAX_VALUE);
+        return released;
     }
 
     /// @param seenAt a revision at which the barrier was set. If its key is newer, it was released
     ///   in between
-    private void look(CompletableFuture<Void> lifted, long seenAt) {
+    private void check(CompletableFuture<Void> released, long seenAt) {
         Results.ignore(
                 keys.range(RangeQuery.of(KeyRange.of(name)))
                         .thenAccept(page -> {
                             if (page.first()
                                     .filter(key -> key.createRevision() <= seenAt)
                                     .isEmpty()) {
-                                lifted.complete(null);
+                                released.complete(null);
                             } else {
-                                watch(lifted, page.origin().revision() + 1);
+                                watch(released, page.origin().revision() + 1);
                             }
                         })
                         .exceptionally(thrown -> {
-                            lifted.completeExceptionally(FailureCauses.of(thrown));
+                            released.completeExceptionally(FailureCauses.of(thrown));
                             return null;
                         }));
     }
 
-    private void watch(CompletableFuture<Void> lifted, long revision) {
+    private void watch(CompletableFuture<Void> released, long revision) {
         var watch =
                 keys.watch(
                         WatchQuery.of(KeyRange.of(name)).from(revision),
                         changes -> {
                             if (changes.changes().stream()
                                     .anyMatch(KeyChanges.Change::isDeletion)) {
-                                lifted.complete(null);
+                                released.complete(null);
                             }
                         });
-        Results.ignore(lifted.whenComplete((answer, failure) -> watch.close()));
+        Results.ignore(released.whenComplete((response, failure) -> watch.close()));
         Results.ignore(
                 watch.end()
                         .exceptionally(thrown -> {
                             if (FailureCauses.isCall(thrown, FailureReason.COMPACTED)) {
-                                look(lifted, revision - 1);
+                                check(released, revision - 1);
                             } else {
-                                lifted.completeExceptionally(FailureCauses.of(thrown));
+                                released.completeExceptionally(FailureCauses.of(thrown));
                             }
                             return null;
                         }));

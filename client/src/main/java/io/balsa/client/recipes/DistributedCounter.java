@@ -101,9 +101,9 @@ public final class DistributedCounter {
         return BlockingCalls.read(keys.get(name));
     }
 
-    private long number(Optional<KeyValue> pair) {
+    private long number(Optional<KeyValue> keyValue) {
         try {
-            return pair.map(found -> Long.parseLong(found.text())).orElse(0L);
+            return keyValue.map(found -> Long.parseLong(found.text())).orElse(0L);
         } catch (NumberFormatException other) {
             throw new IllegalStateException(
                     "the value of key %s is not a number".formatted(name), other);

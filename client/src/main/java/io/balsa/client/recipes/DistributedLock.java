@@ -13,10 +13,10 @@ import java.util.concurrent.locks.Lock;
 ///     }
 public final class DistributedLock {
     private final Recipes recipes;
-    private final LocksOfThreads.Name name;
+    private final ThreadLocks.Name name;
     private final List<Queue> queues;
 
-    DistributedLock(Recipes recipes, LocksOfThreads.Name name, List<Queue> queues) {
+    DistributedLock(Recipes recipes, ThreadLocks.Name name, List<Queue> queues) {
         this.recipes = recipes;
         this.name = name;
         this.queues = queues;
@@ -28,21 +28,21 @@ public final class DistributedLock {
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
     ///   interrupted
     public HeldLock acquire() {
-        var mine = recipes.locksOfThreads().again(name);
+        var mine = recipes.threadLocks().again(name);
         return mine == null
-                ? recipes.locksOfThreads().add(name, recipes.acquire(queues, "").await())
+                ? recipes.threadLocks().add(name, recipes.acquire(queues, "").await())
                 : mine;
     }
 
     /// Like [#acquire], but waits at most `timeout` for other holders; not at all if it is zero.
     ///
     /// @return empty on timeout
-    public Optional<HeldLock> tryAcquire(Duration patience) {
-        var mine = recipes.locksOfThreads().again(name);
+    public Optional<HeldLock> tryAcquire(Duration timeout) {
+        var mine = recipes.threadLocks().again(name);
         return mine == null
                 ? recipes.acquire(queues, "")
-                        .await(patience)
-                        .map(held -> recipes.locksOfThreads().add(name, held))
+                        .await(timeout)
+                        .map(held -> recipes.threadLocks().add(name, held))
                 : Optional.of(mine);
     }
 
@@ -61,7 +61,7 @@ public final class DistributedLock {
     /// Like [#acquireAsync], but waits at most `timeout` for other holders.
     ///
     /// @return completes with an empty result on timeout
-    public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration patience) {
-        return recipes.acquire(queues, "").awaitAsync(patience);
+    public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration timeout) {
+        return recipes.acquire(queues, "").awaitAsync(timeout);
     }
 }

@@ -29,8 +29,8 @@ public final class DistributedSemaphore {
     }
 
     /// Like [#acquire], but waits at most `timeout` for a free permit; not at all if it is zero.
-    public Optional<HeldLock> tryAcquire(Duration patience) {
-        return recipes.acquire(queues, value).await(patience);
+    public Optional<HeldLock> tryAcquire(Duration timeout) {
+        return recipes.acquire(queues, value).await(timeout);
     }
 
     /// The non-blocking form of [#acquire]. Cancel the future to stop waiting.

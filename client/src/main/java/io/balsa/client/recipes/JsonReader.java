@@ -39,7 +39,7 @@ final class JsonReader {
                 array(depth);
                 yield json.substring(begin, at);
             }
-            default -> word();
+            default -> literal();
         };
     }
 
@@ -71,7 +71,7 @@ final class JsonReader {
     }
 
     /// A number, boolean or null.
-    private String word() {
+    private String literal() {
         var begin = at;
         while (at < json.length() && (Character.isLetterOrDigit(json.charAt(at)) || isSign())) {
             at++;

@@ -5,7 +5,7 @@ import io.balsa.client.AsyncLeases;
 import io.balsa.client.KeyRange;
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.ClientRuntime;
-import io.balsa.client.recipes.LocksOfThreads.Access;
+import io.balsa.client.recipes.ThreadLocks.Access;
 
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +26,12 @@ public final class Recipes {
     private final AsyncLeases leases;
     private final ClientRuntime runtime;
     private final Duration ttl;
-    private final LocksOfThreads locksOfThreads;
+    private final ThreadLocks threadLocks;
 
     /// Internal. Use [io.balsa.client.BalsaClient#recipes].
     @SuppressWarnings("exports") // Only the client calls it.
     public Recipes(AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime) {
-        this(keys, leases, runtime, TTL, new LocksOfThreads());
+        this(keys, leases, runtime, TTL, new ThreadLocks());
     }
 
     private Recipes(
@@ -39,24 +39,24 @@ public final class Recipes {
             AsyncLeases leases,
             ClientRuntime runtime,
             Duration ttl,
-            LocksOfThreads locksOfThreads) {
+            ThreadLocks threadLocks) {
         this.keys = keys;
         this.leases = leases;
         this.runtime = runtime;
         this.ttl = ttl;
-        this.locksOfThreads = locksOfThreads;
+        this.threadLocks = threadLocks;
     }
 
     /// A copy with a different lease TTL: the time until others may take over from a process that
     /// has died or is disconnected; 15 s by default. Leases cannot be renewed during a leader
     /// election, so choose at least several seconds.
     public Recipes withTtl(Duration ttl) {
-        return new Recipes(keys, leases, runtime, ttl, locksOfThreads);
+        return new Recipes(keys, leases, runtime, ttl, threadLocks);
     }
 
     /// An exclusive lock across all threads and processes.
     public DistributedLock lock(String name) {
-        return lock(Access.ALONE, name, List.of(Queue.exclusive(name)));
+        return lock(Access.EXCLUSIVE, name, List.of(Queue.exclusive(name)));
     }
 
     /// Several locks that are acquired atomically. No thread waits for one of them while holding
@@ -64,7 +64,7 @@ public final class Recipes {
     public DistributedLock locks(String... names) {
         var sorted = List.of(names).stream().distinct().sorted().toList();
         var queues = sorted.stream().map(Queue::exclusive).toList();
-        return lock(Access.ALONE, String.join("\n", sorted), queues);
+        return lock(Access.EXCLUSIVE, String.join("\n", sorted), queues);
     }
 
     /// The shared side of a read-write lock: it excludes only the [#writeLock] of that name.
@@ -79,7 +79,7 @@ public final class Recipes {
     }
 
     private DistributedLock lock(Access access, String name, List<Queue> queues) {
-        return new DistributedLock(this, new LocksOfThreads.Name(access, name), queues);
+        return new DistributedLock(this, new ThreadLocks.Name(access, name), queues);
     }
 
     /// A counting semaphore.
@@ -137,7 +137,7 @@ public final class Recipes {
     }
 
     Acquisition acquire(List<Queue> queues, String value) {
-        return Acquisition.begin(keys, leases, new Acquisition.Wish(queues, value, ttl));
+        return Acquisition.begin(keys, leases, new Acquisition.Request(queues, value, ttl));
     }
 
     AsyncKeys keys() {
@@ -156,7 +156,7 @@ public final class Recipes {
         return ttl;
     }
 
-    LocksOfThreads locksOfThreads() {
-        return locksOfThreads;
+    ThreadLocks threadLocks() {
+        return threadLocks;
     }
 }

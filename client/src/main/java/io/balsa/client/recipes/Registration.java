@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 /// again.
 public final class Registration implements AutoCloseable {
     /// The number of health checks per TTL.
-    private static final int LOOKS = 3;
+    private static final int CHECKS_PER_TTL = 3;
 
     private final Recipes recipes;
     private final ByteString key;
@@ -45,12 +45,12 @@ public final class Registration implements AutoCloseable {
         var result = new CompletableFuture<Registration>();
         Results.ignore(
                 registration
-                        .look()
+                        .check()
                         .whenComplete((nothing, thrown) -> {
                             if (thrown != null) {
                                 result.completeExceptionally(FailureCauses.of(thrown));
                             } else {
-                                registration.lookLater();
+                                registration.scheduleCheck();
                                 if (!result.complete(registration)) {
                                     registration.revoke(registration.end());
                                 }
@@ -68,27 +68,27 @@ public final class Registration implements AutoCloseable {
         return lease != null && lease.state() != LeaseState.LOST;
     }
 
-    private void lookLater() {
-        recipes.runtime().startAfter(recipes.ttl().toNanos() / LOOKS, this::lookAgain);
+    private void scheduleCheck() {
+        recipes.runtime().startAfter(recipes.ttl().toNanos() / CHECKS_PER_TTL, this::checkAgain);
     }
 
     /// Continues after a failure, because the next check may reach a member.
-    private void lookAgain() {
+    private void checkAgain() {
         synchronized (this) {
             if (isClosed) {
                 return;
             }
         }
         Results.ignore(
-                look().whenComplete((nothing, thrown) -> {
+                check().whenComplete((nothing, thrown) -> {
                     if (thrown == null || !FailureCauses.isCall(thrown, FailureReason.CLOSED)) {
-                        lookLater();
+                        scheduleCheck();
                     }
                 }));
     }
 
     /// Registers or deregisters the instance according to its health.
-    private CompletableFuture<Void> look() {
+    private CompletableFuture<Void> check() {
         if (!isHealthy()) {
             revoke(takeLease());
         } else if (!isRegistered()) {

@@ -99,11 +99,12 @@ public final class ServiceRegistry {
         return recipes.cacheAsync(prefix)
                 .thenApply(cache ->
                         new ServiceInstances(
-                                cache, pair -> instance(service, prefix.length(), pair)));
+                                cache, keyValue -> instance(service, prefix.length(), keyValue)));
     }
 
-    private static ServiceInstance instance(String service, int prefixLength, KeyValue pair) {
-        return InstanceFormat.read(service, pair.name().substring(prefixLength), pair.text());
+    private static ServiceInstance instance(String service, int prefixLength, KeyValue keyValue) {
+        return InstanceFormat.read(
+                service, keyValue.name().substring(prefixLength), keyValue.text());
     }
 
     private String prefix(String service) {

@@ -5,7 +5,7 @@ import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.KeyRange;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
-import io.balsa.client.call.CallRequest.Repeat;
+import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.etcd.AuthDisableRequest;
 import io.balsa.wire.etcd.AuthEnableRequest;
@@ -121,7 +121,7 @@ public final class AsyncUsers {
     /// The names of all users, in order.
     public CompletableFuture<List<String>> list() {
         return read(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance())
-                .thenApply(answer -> List.copyOf(answer.getUsersList()));
+                .thenApply(response -> List.copyOf(response.getUsersList()));
     }
 
     /// The roles of a user, in order.
@@ -163,7 +163,7 @@ public final class AsyncUsers {
     /// The names of all roles, in order.
     public CompletableFuture<List<String>> roles() {
         return read(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance())
-                .thenApply(answer -> List.copyOf(answer.getRolesList()));
+                .thenApply(response -> List.copyOf(response.getRolesList()));
     }
 
     /// The permissions of a role, in key order.
@@ -203,13 +203,17 @@ public final class AsyncUsers {
 
     private <Q, A> CompletableFuture<A> read(MethodDescriptor<Q, A> method, Q request) {
         return callContext.call(
-                new CallRequest<>(method, request, new Target.Anyone(), Repeat.READ), time);
+                new CallRequest<>(method, request, new Target.AnyMember(), RetryPolicy.READ), time);
     }
 
     private <Q> CompletableFuture<Void> change(MethodDescriptor<Q, ?> method, Q request) {
         return callContext
                 .call(
-                        new CallRequest<>(method, request, new Target.Anyone(), Repeat.IF_NOT_DONE),
+                        new CallRequest<>(
+                                method,
+                                request,
+                                new Target.AnyMember(),
+                                RetryPolicy.IF_NOT_APPLIED),
                         time)
                 .thenApply(ignored -> null);
     }

@@ -33,7 +33,7 @@ class ClientLogTest {
     @Test
     void ordinaryRetriesAreOneDetailASecond() {
         failFor(9, FailureReason.NO_LEADER);
-        log.onAnswer(MEMBER);
+        log.onSuccess(MEMBER);
         failFor(9, FailureReason.UNREACHABLE);
         runtime.now += HOURS.toNanos(1);
         failFor(9, FailureReason.UNREACHABLE);
@@ -45,8 +45,8 @@ class ClientLogTest {
     @Test
     void anOutageIsOneWarningAMinuteAndALineAtItsEnd() {
         failFor(120, FailureReason.UNREACHABLE);
-        log.onAnswer(MEMBER);
-        log.onAnswer(MEMBER);
+        log.onSuccess(MEMBER);
+        log.onSuccess(MEMBER);
 
         assertThat(runtime.lines)
                 .filteredOn(line -> !line.startsWith("DEBUG"))

@@ -16,15 +16,15 @@ class FailedAttemptsTest {
 
     @Test
     void aMemberThatKnowsNoLeaderTellsMoreThanOneThatIsDown() {
-        assertThat(failedAttempts.mostTelling()).isNull();
+        assertThat(failedAttempts.mostInformative()).isNull();
         failedAttempts.add(ONE, failure(FailureReason.NO_LEADER));
         failedAttempts.add(TWO, failure(FailureReason.UNREACHABLE));
-        assertThat(failedAttempts.mostTelling())
+        assertThat(failedAttempts.mostInformative())
                 .extracting("reason")
                 .isEqualTo(FailureReason.NO_LEADER);
 
         failedAttempts.add(ONE, failure(FailureReason.TIMED_OUT));
-        assertThat(failedAttempts.mostTelling())
+        assertThat(failedAttempts.mostInformative())
                 .extracting("reason")
                 .isEqualTo(FailureReason.TIMED_OUT);
     }
@@ -40,7 +40,7 @@ class FailedAttemptsTest {
 
         failedAttempts.addOfAll(failure(FailureReason.NO_LEADER));
         assertThat(failedAttempts.areFinal()).isFalse();
-        assertThat(failedAttempts.mostTelling())
+        assertThat(failedAttempts.mostInformative())
                 .extracting("reason")
                 .isEqualTo(FailureReason.NO_LEADER);
     }

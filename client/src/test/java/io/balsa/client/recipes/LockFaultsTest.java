@@ -38,15 +38,15 @@ class LockFaultsTest {
     private static final Duration SHORT = Duration.ofSeconds(4);
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private BalsaClient client(String... endpoints) {
-        return group.keep(
+        return cluster.keep(
                 BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.TIMEOUT)));
     }
 
     private FaultProxy proxy(Server server) {
-        var proxy = group.keep(new FaultProxy());
+        var proxy = cluster.keep(new FaultProxy());
         proxy.forwardTo(server.clientAddress().port());
         return proxy;
     }
@@ -57,7 +57,7 @@ class LockFaultsTest {
 
     @Test
     void aHolderWhoIsCutOffKnowsThatBeforeTheNextOneHasTheLock() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
         var other = client(TestCluster.endpoint(server));
@@ -79,10 +79,10 @@ class LockFaultsTest {
 
     @Test
     void aReleaseThatNobodyHearsDelaysTheNextOneForTheTtlAtMost() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var proxy = proxy(server);
         var cutOff =
-                group.keep(
+                cluster.keep(
                         BalsaClient.of(
                                 ClientOptions.of("127.0.0.1:" + proxy.port())
                                         .withTimeout(Duration.ofSeconds(5))));
@@ -97,7 +97,7 @@ class LockFaultsTest {
 
     @Test
     void whoIsInterruptedWhileHeWaitsLeavesNothingBehind() throws Exception {
-        var client = client(TestCluster.endpoint(group.alone()));
+        var client = client(TestCluster.endpoint(cluster.alone()));
         var lock = client.recipes().withTtl(LONG).lock("a");
         var first = get(lock.acquireAsync());
         var failure = new AtomicReference<CallFailure>();
@@ -122,7 +122,7 @@ class LockFaultsTest {
 
     @Test
     void aHolderWhoseLeaseWasEndedByOthersDoesNotReleaseTheNextOne() throws Exception {
-        var client = client(TestCluster.endpoint(group.alone()));
+        var client = client(TestCluster.endpoint(cluster.alone()));
         var lock = client.recipes().withTtl(SHORT).lock("a");
         var first = get(lock.acquireAsync());
         var second = lock.acquireAsync();
@@ -138,7 +138,7 @@ class LockFaultsTest {
 
     @Test
     void theQueueSurvivesTheMembersOneAfterTheOther() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var endpoints = TestCluster.endpoints(servers).split(",");
         var holder = client(endpoints);
         var waiting = client(endpoints);
@@ -158,7 +158,7 @@ class LockFaultsTest {
 
     @Test
     void aCandidateWhoComesBackLeadsOnlyAfterTheOthers() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
         var other = client(TestCluster.endpoint(server));
@@ -198,7 +198,7 @@ class LockFaultsTest {
     /// The clock of a paused process goes on, so it knows at once when it wakes up.
     @Test
     void aProcessThatWasPausedDoesNotWriteWhatTheNextHolderProtects() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(cluster.alone());
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var process =
                 new ProcessBuilder(
@@ -211,7 +211,7 @@ class LockFaultsTest {
                                 endpoint)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        group.keep(process::destroyForcibly);
+        cluster.keep(process::destroyForcibly);
         var output = process.inputReader(StandardCharsets.UTF_8);
         assertThat(output.readLine()).isEqualTo("HELD");
 
@@ -220,12 +220,12 @@ class LockFaultsTest {
         var next = get(client.recipes().withTtl(LONG).lock("a").acquireAsync());
         signal("CONT", process);
 
-        assertThat(answer(process, output)).isEqualTo("LOST, written: false");
+        assertThat(resumeAndRead(process, output)).isEqualTo("LOST, written: false");
         assertThat(next.state()).isEqualTo(LeaseState.HELD);
         assertThat(client.keys().text("protected")).isEmpty();
     }
 
-    private static String answer(Process process, BufferedReader output) throws Exception {
+    private static String resumeAndRead(Process process, BufferedReader output) throws Exception {
         try (var input = process.outputWriter(StandardCharsets.UTF_8)) {
             input.write("go on\n");
         }

@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class RecipesTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private final ServerKind kind;
 
@@ -47,11 +47,11 @@ class RecipesTest {
     }
 
     private BalsaClient client() throws Exception {
-        return client(kind.start(group));
+        return client(kind.start(cluster));
     }
 
     private BalsaClient client(String endpoint) {
-        return group.keep(
+        return cluster.keep(
                 BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT)));
     }
 
@@ -176,7 +176,7 @@ class RecipesTest {
 
     @Test
     void aBarrierLetsThroughWhoWaitedThoughTheLiftIsCompacted() throws Exception {
-        var endpoint = kind.start(group);
+        var endpoint = kind.start(cluster);
         var owner = client(endpoint);
         var barrier = owner.recipes().barrier("a");
         barrier.set();
@@ -191,7 +191,7 @@ class RecipesTest {
                                 owner.keys().compact(owner.keys().put("b", "").origin().revision());
                             }
                         });
-        var waiter = group.keep(BalsaClient.of(slow));
+        var waiter = cluster.keep(BalsaClient.of(slow));
 
         assertThat(waiter.recipes().barrier("a").await(TestCluster.TIMEOUT)).isTrue();
     }
@@ -223,9 +223,9 @@ class RecipesTest {
         var client = client();
         var registry = client.recipes().withTtl(Duration.ofSeconds(2)).registry("services");
         var isHealthy = new AtomicBoolean(true);
-        var found = group.keep(registry.discover("web"));
+        var found = cluster.keep(registry.discover("web"));
         assertThat(found.next()).isEmpty();
-        var one = group.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
+        var one = cluster.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
         var metadata = Map.of("zone", "b", "version", "2.1");
         try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
             TestCluster.await(() -> found.all().size() == 2);
@@ -258,7 +258,7 @@ class RecipesTest {
     void aConfigurationChangesAsAWholeAndOnlyToWhatMakesSense() throws Exception {
         var client = client();
         var keys = client.keys();
-        var web = group.keep(client.recipes().configuration("config/web/", Web::of));
+        var web = cluster.keep(client.recipes().configuration("config/web/", Web::of));
         var seen = new LinkedBlockingQueue<Web>();
         web.onChange(seen::add);
         assertThat(web.current()).isEqualTo(new Web(80, Duration.ofSeconds(1)));
@@ -281,13 +281,13 @@ class RecipesTest {
 
     @Test
     void aCacheIsExactAtARevisionAlsoAfterACompactionThatItMissed() throws Exception {
-        var endpoint = kind.start(group);
-        var proxy = group.keep(new FaultProxy());
+        var endpoint = kind.start(cluster);
+        var proxy = cluster.keep(new FaultProxy());
         proxy.forwardTo(Endpoint.parse(endpoint).port());
         var keys = client(endpoint).keys();
         keys.put("a/1", "1");
         keys.put("a/gone", "1");
-        var cache = group.keep(client("127.0.0.1:" + proxy.port()).recipes().cache("a/"));
+        var cache = cluster.keep(client("127.0.0.1:" + proxy.port()).recipes().cache("a/"));
         assertThat(cache.get("a/1").orElseThrow().text()).isEqualTo("1");
 
         var elsewhere = keys.put("b", "1").origin().revision();
@@ -315,7 +315,7 @@ class RecipesTest {
     @Test
     void aNewListenerOfACacheHearsTheLatestStateLast() throws Exception {
         var client = client();
-        var cache = group.keep(client.recipes().cache("a/"));
+        var cache = cluster.keep(client.recipes().cache("a/"));
         var sizes = new CopyOnWriteArrayList<Integer>();
 
         cache.onChange(state -> {
@@ -331,9 +331,9 @@ class RecipesTest {
     }
 
     @Test
-    void aFileKnowsWhoIsLate(@TempDir Path folder) throws Exception {
+    void aFileKnowsWhoIsLate(@TempDir Path directory) throws Exception {
         var recipes = client().recipes();
-        var file = new FencedFile(folder.resolve("report"));
+        var file = new FencedFile(directory.resolve("report"));
         var first = recipes.lock("a").acquire();
         file.write(first, new byte[] {'1'});
         first.close();
@@ -344,14 +344,15 @@ class RecipesTest {
         assertThatThrownBy(() -> file.write(first, new byte[] {'4'}))
                 .isInstanceOf(StaleTokenException.class)
                 .hasMessageContaining("fencing token 2 is stale, the latest holder has ");
-        assertThat(Files.readString(folder.resolve("report"))).isEqualTo("3");
+        assertThat(Files.readString(directory.resolve("report"))).isEqualTo("3");
     }
 
     @Test
     void showsWhoLeads() throws Exception {
         var election = client().recipes().withTtl(LONG).election("e");
         var seen = new LinkedBlockingQueue<String>();
-        group.keep(election.observe(leader -> seen.add(leader.map(key -> key.text()).orElse("-"))));
+        cluster.keep(
+                election.observe(leader -> seen.add(leader.map(key -> key.text()).orElse("-"))));
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("-");
 
         var first = election.campaign("one");

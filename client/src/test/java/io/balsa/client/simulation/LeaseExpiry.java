@@ -13,7 +13,7 @@ record LeaseExpiry(SimulatedTime time, Member<KvResult> member, LeaseClock clock
     private static final long MILLISECOND = 1_000_000;
 
     /// How often a member looks for them.
-    private static final long LOOK_NANOS = 50 * MILLISECOND;
+    private static final long POLL_NANOS = 50 * MILLISECOND;
 
     private static final int BATCH_MAX = 2;
 
@@ -23,17 +23,17 @@ record LeaseExpiry(SimulatedTime time, Member<KvResult> member, LeaseClock clock
                 StoreRegisters.of(member)
                         .store()
                         .newLeaseClock(() -> member.process().now() / MILLISECOND);
-        new LeaseExpiry(time, member, clock).look();
+        new LeaseExpiry(time, member, clock).poll();
     }
 
-    private void look() {
+    private void poll() {
         time.after(
-                LOOK_NANOS,
+                POLL_NANOS,
                 () ->
                         member.process()
                                 .reach(() -> {
                                     recordDue();
-                                    look();
+                                    poll();
                                 }));
     }
 

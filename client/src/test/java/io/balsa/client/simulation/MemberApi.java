@@ -67,13 +67,13 @@ import java.util.random.RandomGenerator;
 /// writes happen once.
 ///
 /// @param random for the ids of leases
-record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random, Mistake mistake) {
+record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random, PlantedBug bug) {
     private static final long SECOND_MILLIS = 1_000;
 
     /// Answers a request.
     ///
     /// @param once the number of a write in its session
-    CompletableFuture<Object> answer(
+    CompletableFuture<Object> handle(
             MethodDescriptor<?, ?> method, Object request, @Nullable IdempotencyKey once) {
         if (method.equals(KVGrpc.getTxnMethod())) {
             return txn((TxnRequest) request, once).thenApply(result -> txn((TxnResult) result));
@@ -109,7 +109,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
 
     private CompletableFuture<Object> read(RangeQuery query) {
         var consistency =
-                mistake == Mistake.READS_ARE_LOCAL ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+                bug == PlantedBug.READS_ARE_LOCAL ? Consistency.LOCAL : Consistency.LINEARIZABLE;
         return member.node()
                 .read(consistency, () -> (RangeResult) store.read(query))
                 .thenApply(this::page);
@@ -117,7 +117,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
 
     private RangeResponse page(RangeResult range) {
         var page = RangeResponse.newBuilder().setHeader(header(range.revision()));
-        range.keyValues().forEach(pair -> page.addKvs(pair(pair)));
+        range.keyValues().forEach(keyValue -> page.addKvs(keyValue(keyValue)));
         return page.setCount(range.count()).build();
     }
 
@@ -151,7 +151,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                                 Compare.unchangedSince(bytes(each.getKey()), each.getModRevision()))
                         .toList();
         var txn = new Operation.Txn(conditions, steps, List.of());
-        var ignoresSession = mistake == Mistake.SESSIONS_ARE_IGNORED && !conditions.isEmpty();
+        var ignoresSession = bug == PlantedBug.SESSIONS_ARE_IGNORED && !conditions.isEmpty();
         return txn.isReadOnly()
                 ? member.node().read(Consistency.LINEARIZABLE, () -> store.read(txn))
                 : propose(execute(txn, ignoresSession ? null : once));
@@ -211,13 +211,13 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
     private TxnResponse txn(TxnResult result) {
         var response = TxnResponse.newBuilder().setHeader(header(result.revision()));
         for (var each : result.results()) {
-            var answer = ResponseOp.newBuilder();
+            var op = ResponseOp.newBuilder();
             if (each instanceof RangeResult range) {
-                answer.setResponseRange(page(range));
+                op.setResponseRange(page(range));
             } else {
-                answer.setResponsePut(PutResponse.getDefaultInstance());
+                op.setResponsePut(PutResponse.getDefaultInstance());
             }
-            response.addResponses(answer);
+            response.addResponses(op);
         }
         return response.setSucceeded(result.succeeded()).build();
     }
@@ -229,14 +229,14 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
                 .build();
     }
 
-    static io.balsa.wire.etcd.KeyValue pair(KeyValue pair) {
+    static io.balsa.wire.etcd.KeyValue keyValue(KeyValue keyValue) {
         return io.balsa.wire.etcd.KeyValue.newBuilder()
-                .setKey(ByteString.copyFrom(pair.key().array()))
-                .setValue(ByteString.copyFrom(pair.value().array()))
-                .setCreateRevision(pair.createRevision())
-                .setModRevision(pair.modRevision())
-                .setVersion(pair.version())
-                .setLease(pair.lease())
+                .setKey(ByteString.copyFrom(keyValue.key().array()))
+                .setValue(ByteString.copyFrom(keyValue.value().array()))
+                .setCreateRevision(keyValue.createRevision())
+                .setModRevision(keyValue.modRevision())
+                .setVersion(keyValue.version())
+                .setLease(keyValue.lease())
                 .build();
     }
 

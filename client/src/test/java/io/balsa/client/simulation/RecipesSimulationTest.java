@@ -37,9 +37,9 @@ class RecipesSimulationTest {
 
     private final Coverage met = new Coverage();
 
-    private static SystemUnderTest<KvResult> with(Mistake mistake) {
+    private static SystemUnderTest<KvResult> with(PlantedBug bug) {
         return SystemUnderTest.<KvResult>of(StoreRegisters::new)
-                .with(world -> new SimulatedRecipes(world, mistake));
+                .with(world -> new SimulatedRecipes(world, bug));
     }
 
     static LongStream seeds() {
@@ -51,7 +51,7 @@ class RecipesSimulationTest {
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("seeds")
     void nobodyHoldsWhatOthersHoldAndNobodyWaitsForEver(long seed) throws IOException {
-        met.add(Seeds.verify(seed, with(Mistake.NONE), TRACES));
+        met.add(Seeds.verify(seed, with(PlantedBug.NONE), TRACES));
     }
 
     @Test
@@ -67,8 +67,8 @@ class RecipesSimulationTest {
     /// Otherwise a failed seed could not be looked into.
     @Test
     void repeatsARun() {
-        var first = Simulation.run(3, with(Mistake.NONE));
-        var second = Simulation.run(3, with(Mistake.NONE));
+        var first = Simulation.run(3, with(PlantedBug.NONE));
+        var second = Simulation.run(3, with(PlantedBug.NONE));
 
         assertThat(second.coverage()).hasToString(first.coverage().toString());
     }
@@ -83,10 +83,10 @@ class RecipesSimulationTest {
         "COMPACTION_IS_HIDDEN, CachesAreExact, 4",
         "PROGRESS_IS_HIDDEN, NobodyWaitsForEver, 24"
     })
-    void findsAPlantedMistake(Mistake mistake, String property, int firstSeed) {
+    void findsAPlantedMistake(PlantedBug bug, String property, int firstSeed) {
         var found = new ArrayList<String>();
         for (var seed = firstSeed; seed < firstSeed + 3 * SEEDS && found.isEmpty(); seed++) {
-            var violation = Simulation.run(seed, with(mistake)).violation();
+            var violation = Simulation.run(seed, with(bug)).violation();
             if (violation != null) {
                 found.add("" + violation.getMessage());
             }

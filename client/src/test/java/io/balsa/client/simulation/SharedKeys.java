@@ -38,7 +38,7 @@ final class SharedKeys {
     private final Consumer<Violation> onViolation;
     private final NavigableMap<Long, List<KeyValue>> byRevision = new TreeMap<>();
     private final Map<Long, Long> sumsByAmount = new HashMap<>();
-    private final Set<Long> refusedAmounts = new HashSet<>();
+    private final Set<Long> rejectedAmounts = new HashSet<>();
     private long lastAmount;
 
     SharedKeys(Consumer<Violation> onViolation) {
@@ -53,36 +53,39 @@ final class SharedKeys {
 
     void onApplied(KvStore store) {
         for (var next = revision() + 1; next <= store.revision(); next++) {
-            var pairs = ((RangeResult) store.read(ALL.at(next))).keyValues();
-            byRevision.put(next, pairs.stream().map(SharedKeys::ofClient).toList());
+            var keyValues = ((RangeResult) store.read(ALL.at(next))).keyValues();
+            byRevision.put(next, keyValues.stream().map(SharedKeys::ofClient).toList());
             var sum = number(COUNTER, next);
             var amount = sum - number(COUNTER, next - 1);
             if (amount != 0
-                    && (sumsByAmount.put(amount, sum) != null || refusedAmounts.contains(amount))) {
+                    && (sumsByAmount.put(amount, sum) != null
+                            || rejectedAmounts.contains(amount))) {
                 fail("AddsCountOnce", amount + " is added again, or after it was refused");
             }
         }
     }
 
-    private static KeyValue ofClient(io.balsa.kv.store.model.KeyValue pair) {
+    private static KeyValue ofClient(io.balsa.kv.store.model.KeyValue keyValue) {
         return new KeyValue(
-                ByteString.copyFrom(pair.key().array()),
-                ByteString.copyFrom(pair.value().array()),
-                pair.createRevision(),
-                pair.modRevision(),
-                pair.version(),
-                pair.lease());
+                ByteString.copyFrom(keyValue.key().array()),
+                ByteString.copyFrom(keyValue.value().array()),
+                keyValue.createRevision(),
+                keyValue.modRevision(),
+                keyValue.version(),
+                keyValue.lease());
     }
 
-    private List<KeyValue> pairs(String prefix, long revision) {
+    private List<KeyValue> keyValues(String prefix, long revision) {
         return Objects.requireNonNull(byRevision.get(revision)).stream()
-                .filter(pair -> pair.name().startsWith(prefix))
+                .filter(keyValue -> keyValue.name().startsWith(prefix))
                 .toList();
     }
 
     /// 0 if there is no such key.
     private long number(String key, long revision) {
-        return pairs(key, revision).stream().mapToLong(pair -> Long.parseLong(pair.text())).sum();
+        return keyValues(key, revision).stream()
+                .mapToLong(keyValue -> Long.parseLong(keyValue.text()))
+                .sum();
     }
 
     long setting(long revision) {
@@ -90,7 +93,7 @@ final class SharedKeys {
     }
 
     boolean hasBarrier(long revision) {
-        return !pairs(BARRIER, revision).isEmpty();
+        return !keyValues(BARRIER, revision).isEmpty();
     }
 
     /// No two adds have the same, so each step of the counter tells whose it is.
@@ -105,8 +108,8 @@ final class SharedKeys {
     }
 
     /// The client has said that this add has not happened, and never will.
-    void checkRefused(long amount) {
-        refusedAmounts.add(amount);
+    void checkRejected(long amount) {
+        rejectedAmounts.add(amount);
         if (sumsByAmount.containsKey(amount)) {
             fail("AddsCountOnce", amount + " is refused, but was added");
         }

@@ -135,7 +135,7 @@ final class SharedKeysUser {
                         shared.checkAdded(amount, sum);
                     } else if (thrown instanceof CallFailure failure
                             && !failure.mayHaveHappened()) {
-                        shared.checkRefused(amount);
+                        shared.checkRejected(amount);
                     }
                 });
     }

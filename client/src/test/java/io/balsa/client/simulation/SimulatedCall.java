@@ -28,7 +28,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private static final long MILLISECOND = 1_000_000;
 
     /// How often a member looks for changes, and a client for a connection that has broken.
-    private static final long LOOK_NANOS = 20 * MILLISECOND;
+    private static final long POLL_NANOS = 20 * MILLISECOND;
 
     private static final int CHANGES_MAX = 100;
 
@@ -41,7 +41,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private @Nullable Listener<A> listener;
     private @Nullable IdempotencyKey once;
     private boolean isClosed;
-    private boolean isAskedForProgress;
+    private boolean isProgressRequested;
     private long lastArrival;
 
     SimulatedCall(
@@ -69,15 +69,15 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             var nanos = connections.world().electionMaxNanos();
             client.startAfter(nanos, () -> close(Status.DEADLINE_EXCEEDED));
         }
-        look();
+        poll();
     }
 
     /// Tells the client after a while if the connection is broken.
-    private void look() {
+    private void poll() {
         if (isBroken()) {
             client.startAfter(connections.delay(), () -> close(Status.UNAVAILABLE));
         } else if (!isClosed && client.isAlive()) {
-            connections.world().time().after(LOOK_NANOS, this::look);
+            connections.world().time().after(POLL_NANOS, this::poll);
         }
     }
 
@@ -102,13 +102,13 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
                         });
     }
 
-    private void answer(Object message) {
+    private void respond(Object message) {
         arrive(() ->
                 client.reach(() -> {
                     if (!isClosed && listener != null) {
                         @SuppressWarnings("unchecked") // The method says so.
-                        var answer = (A) message;
-                        listener.onMessage(answer);
+                        var reply = (A) message;
+                        listener.onMessage(reply);
                         if (method.getType() == MethodDescriptor.MethodType.UNARY) {
                             close(Status.OK);
                         }
@@ -127,13 +127,13 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     public void sendMessage(Q message) {
         var reached = member;
         if (reached != null) {
-            arrive(() -> reached.member().process().reach(() -> ask(reached, message)));
+            arrive(() -> reached.member().process().reach(() -> deliver(reached, message)));
         }
     }
 
-    private void ask(MemberApi reached, Q message) {
+    private void deliver(MemberApi reached, Q message) {
         if (message instanceof WatchRequest request && request.hasProgressRequest()) {
-            isAskedForProgress = reached.mistake() != Mistake.PROGRESS_IS_HIDDEN;
+            isProgressRequested = reached.bug() != PlantedBug.PROGRESS_IS_HIDDEN;
             return;
         }
         if (method.equals(WatchGrpc.getWatchMethod())) {
@@ -141,15 +141,15 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             var keys =
                     new KeyRange(
                             MemberApi.bytes(query.getKey()), MemberApi.bytes(query.getRangeEnd()));
-            answer(response(reached).setCreated(true).build());
+            respond(response(reached).setCreated(true).build());
             watch(reached, keys, query.getStartRevision());
             return;
         }
         var _ =
-                reached.answer(method, message, once)
-                        .whenComplete((answer, failure) -> {
+                reached.handle(method, message, once)
+                        .whenComplete((reply, failure) -> {
                             if (failure == null) {
-                                answer(answer);
+                                respond(reply);
                             } else {
                                 var status = status(failure);
                                 arrive(() -> client.reach(() -> close(status)));
@@ -179,23 +179,21 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         }
         var compacted = reached.store().changes().compactedRevision();
         var first =
-                reached.mistake() == Mistake.COMPACTION_IS_HIDDEN
-                        ? Math.max(from, compacted)
-                        : from;
+                reached.bug() == PlantedBug.COMPACTION_IS_HIDDEN ? Math.max(from, compacted) : from;
         try {
             var rest = sendChanges(reached, keys, first);
             connections
                     .world()
                     .time()
                     .after(
-                            LOOK_NANOS,
+                            POLL_NANOS,
                             () ->
                                     reached.member()
                                             .process()
                                             .reach(() -> watch(reached, keys, rest)));
         } catch (CompactedRevisionException _) {
             connections.world().coverage().count("recipes: watches compacted");
-            answer(response(reached).setCanceled(true).setCompactRevision(compacted).build());
+            respond(response(reached).setCanceled(true).setCompactRevision(compacted).build());
         }
     }
 
@@ -208,18 +206,18 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             for (var change : each.list()) {
                 if (keys.contains(change.key())) {
                     var type = change.isDelete() ? Event.EventType.DELETE : Event.EventType.PUT;
-                    var pair = MemberApi.pair(change.keyValue());
-                    response.addEvents(Event.newBuilder().setType(type).setKv(pair));
+                    var keyValue = MemberApi.keyValue(change.keyValue());
+                    response.addEvents(Event.newBuilder().setType(type).setKv(keyValue));
                 }
             }
             if (response.getEventsCount() > 0) {
-                answer(response.build());
+                respond(response.build());
             }
             next = each.revision() + 1;
         }
-        if (isAskedForProgress && next > reached.store().revision()) {
-            isAskedForProgress = false;
-            answer(response(reached).build());
+        if (isProgressRequested && next > reached.store().revision()) {
+            isProgressRequested = false;
+            respond(response(reached).build());
         }
         return next;
     }

@@ -23,14 +23,14 @@ final class SimulatedConnections {
     private static final Delay DELAY = new Delay(MILLISECOND / 10, MILLISECOND);
 
     private final World world;
-    private final Mistake mistake;
+    private final PlantedBug bug;
     private final List<Member<KvResult>> members = new ArrayList<>();
     private boolean isDown;
     private boolean isReliable;
 
-    SimulatedConnections(World world, Mistake mistake) {
+    SimulatedConnections(World world, PlantedBug bug) {
         this.world = world;
-        this.mistake = mistake;
+        this.bug = bug;
     }
 
     World world() {
@@ -48,7 +48,7 @@ final class SimulatedConnections {
     }
 
     /// From now on, no connection breaks.
-    void mend() {
+    void heal() {
         isDown = false;
         isReliable = true;
     }
@@ -75,7 +75,7 @@ final class SimulatedConnections {
             return null;
         }
         var member = alive.get(world.random().nextInt(alive.size()));
-        return new MemberApi(member, StoreRegisters.of(member).store(), world.random(), mistake);
+        return new MemberApi(member, StoreRegisters.of(member).store(), world.random(), bug);
     }
 
     /// Has the member heard from a leader lately? Otherwise it ends its watches.

@@ -43,7 +43,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             new ProcessingDelays(new Delay(1_000, 100_000), new Delay(0, 0));
 
     private final World world;
-    private final Mistake mistake;
+    private final PlantedBug bug;
     private final SimulatedConnections connections;
     private final SharedKeys shared;
     private final Map<String, GuardedResource> resources = new HashMap<>();
@@ -52,16 +52,16 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
     private boolean isCalm;
 
     /// @param process whose it is
-    private record Holding(ClientProcess process, RecipeWish wish, HeldLock lock) {
+    private record Holding(ClientProcess process, RecipeKind kind, HeldLock lock) {
         boolean isLost() {
             return lock.state() == LeaseState.LOST;
         }
     }
 
-    SimulatedRecipes(World world, Mistake mistake) {
+    SimulatedRecipes(World world, PlantedBug bug) {
         this.world = world;
-        this.mistake = mistake;
-        this.connections = new SimulatedConnections(world, mistake);
+        this.bug = bug;
+        this.connections = new SimulatedConnections(world, bug);
         this.shared = new SharedKeys(world.onViolation());
         for (var number = 0; number < CONTENDERS; number++) {
             var contender = new Contender();
@@ -102,7 +102,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
                     && store.revision() >= holding.lock.fencingToken()
                     && !holding.isLost()
                     && !exists(holding, store)) {
-                fail("HoldersKnow", holding.wish + " is given away, and its holder still has it");
+                fail("HoldersKnow", holding.kind + " is given away, and its holder still has it");
             }
         }
     }
@@ -120,10 +120,10 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         var others =
                 holdings.stream()
                         .filter(other -> knowsTime(other) && !other.isLost())
-                        .map(Holding::wish)
+                        .map(Holding::kind)
                         .toList();
-        if (knowsTime(next) && !next.isLost() && !next.wish.goesWith(others)) {
-            fail("HoldersAreAlone", "%s is held together with %s".formatted(next.wish, others));
+        if (knowsTime(next) && !next.isLost() && !next.kind.isCompatibleWith(others)) {
+            fail("HoldersAreAlone", "%s is held together with %s".formatted(next.kind, others));
         }
     }
 
@@ -139,7 +139,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
 
     @Override
     public void check() {
-        connections.mend();
+        connections.heal();
         contenders.forEach(Contender::recover);
         var ttlMax = contenders.stream().mapToLong(each -> each.ttlNanos).max().orElseThrow();
         var end = world.time().now() + 10 * CONTENDERS * ttlMax;
@@ -177,7 +177,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         private ClientProcess boot() {
             var drift = DRIFT_MAX * (2 * world.random().nextDouble() - 1);
             var random = new SplittableRandom(world.random().nextLong());
-            var isSlow = mistake == Mistake.CLOCKS_ARE_IGNORED;
+            var isSlow = bug == PlantedBug.CLOCKS_ARE_IGNORED;
             var clock = new DriftingClock(0, isSlow ? 0.2 : 1 + drift);
             return new ClientProcess(world.time(), random, clock, DELAYS);
         }
@@ -204,26 +204,29 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         }
 
         void begin() {
-            var asking = process;
-            var wishes = RecipeWish.values();
-            var wish = wishes[world.random().nextInt(wishes.length)];
-            var answer = wish.ask(recipes(client));
+            var requester = process;
+            var kinds = RecipeKind.values();
+            var kind = kinds[world.random().nextInt(kinds.length)];
+            var acquisition = kind.acquire(recipes(client));
             if (!isCalm && world.random().nextInt(4) == 0) {
-                asking.startAfter(draw(ttlNanos), () -> answer.cancel(false));
+                requester.startAfter(draw(ttlNanos), () -> acquisition.cancel(false));
             }
             var _ =
-                    answer.whenComplete((lock, failure) -> {
+                    acquisition.whenComplete((lock, failure) -> {
                         if (failure == null) {
-                            hold(new Holding(asking, wish, lock));
+                            hold(new Holding(requester, kind, lock));
                         } else {
-                            count(answer.isCancelled() ? "waits given up" : "waits that failed");
-                            asking.startAfter(draw(world.electionMaxNanos()), this::begin);
+                            count(
+                                    acquisition.isCancelled()
+                                            ? "waits given up"
+                                            : "waits that failed");
+                            requester.startAfter(draw(world.electionMaxNanos()), this::begin);
                         }
                     });
         }
 
         private void hold(Holding holding) {
-            count(holding.wish + " held");
+            count(holding.kind + " held");
             checkAlone(holding);
             holdings.add(holding);
             turnsSinceRecovery++;
@@ -239,7 +242,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
                 holding.process.startAfter(draw(world.electionMaxNanos()), this::begin);
                 return;
             }
-            for (var name : holding.wish.resources()) {
+            for (var name : holding.kind.resources()) {
                 var isLate = world.random().nextInt(4) == 0;
                 world.time().after(draw(isLate ? ttlNanos : 1_000_000), () -> write(name, holding));
             }
@@ -252,7 +255,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
                             name,
                             _ ->
                                     new GuardedResource(
-                                            mistake != Mistake.TOKENS_ARE_IGNORED,
+                                            bug != PlantedBug.TOKENS_ARE_IGNORED,
                                             world.onViolation()));
             if (resource.write(holding.lock.fencingToken())) {
                 count("writes accepted");
@@ -316,7 +319,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
 
     /// How often each of these must happen for the simulation to mean something.
     static Stream<String> required() {
-        var held = Stream.of(RecipeWish.values()).map(wish -> wish + " held");
+        var held = Stream.of(RecipeKind.values()).map(kind -> kind + " held");
         var rest =
                 Stream.of(
                         "clocks jumped",

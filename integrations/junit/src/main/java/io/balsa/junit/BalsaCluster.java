@@ -34,7 +34,7 @@ import java.util.NoSuchElementException;
 public final class BalsaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     /// Long enough for a busy machine.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final int size;
     private final List<BalsaMember> members = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class BalsaCluster
     /// A client for all members, which is closed with the cluster.
     public BalsaClient client() {
         if (client == null) {
-            client = BalsaClient.of(ClientOptions.of(endpoints()).withTimeout(PATIENCE));
+            client = BalsaClient.of(ClientOptions.of(endpoints()).withTimeout(TIMEOUT));
         }
         return client;
     }
@@ -100,7 +100,7 @@ public final class BalsaCluster
 
     /// Revokes a lease, to simulate its expiry.
     public void expire(long lease) {
-        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(PATIENCE))) {
+        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(TIMEOUT))) {
             direct.leases().revoke(lease);
         }
     }
@@ -153,7 +153,7 @@ public final class BalsaCluster
             member.heal();
             member.start();
         }
-        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(PATIENCE))) {
+        try (var direct = BalsaClient.of(ClientOptions.of(direct()).withTimeout(TIMEOUT))) {
             direct.keys().delete(KeyRange.ALL);
         }
     }

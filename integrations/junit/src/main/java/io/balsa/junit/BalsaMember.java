@@ -30,9 +30,9 @@ public final class BalsaMember {
 
     private final int id;
     private final List<Integer> ports;
-    private final Path folder;
+    private final Path directory;
     private final FaultProxy clients = new FaultProxy();
-    private Set<MemberId> separated = Set.of();
+    private Set<MemberId> partitioned = Set.of();
     private boolean isPaused;
     private boolean hasStarted;
     private @Nullable Server server;
@@ -41,7 +41,7 @@ public final class BalsaMember {
     BalsaMember(int id, List<Integer> ports) throws IOException {
         this.id = id;
         this.ports = ports;
-        this.folder = Files.createTempDirectory("balsa-member-");
+        this.directory = Files.createTempDirectory("balsa-member-");
     }
 
     public int id() {
@@ -61,7 +61,7 @@ public final class BalsaMember {
         var settings = new HashMap<String, String>();
         settings.put("node.node_id", "" + id);
         settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
-        settings.put("node.data_dir", folder.toString());
+        settings.put("node.data_dir", directory.toString());
         settings.put("http.listen_addr", "127.0.0.1:0");
         settings.put("raft.log_segment_bytes", "" + SEGMENT_BYTES);
         // Keeps the leader stable through brief stalls of a busy machine.
@@ -72,7 +72,7 @@ public final class BalsaMember {
         settings.put("cluster.bootstrap", Boolean.toString(id == 1 && !hasStarted));
         var started = Server.start(config(settings));
         server = started;
-        applySeparation();
+        applyPartition();
         hasStarted = true;
         clients.forwardTo(started.clientAddress().port());
     }
@@ -121,16 +121,17 @@ public final class BalsaMember {
 
     /// Drops all traffic to and from these members.
     void separateFrom(Collection<BalsaMember> others) {
-        separated = others.stream().map(other -> MemberId.of(other.id)).collect(Collectors.toSet());
-        applySeparation();
+        partitioned =
+                others.stream().map(other -> MemberId.of(other.id)).collect(Collectors.toSet());
+        applyPartition();
     }
 
-    private void applySeparation() {
+    private void applyPartition() {
         if (server != null) {
             server.separateFrom(
                     isPaused
                             ? otherIds().mapToObj(MemberId::of).collect(Collectors.toSet())
-                            : separated);
+                            : partitioned);
         }
     }
 
@@ -151,7 +152,7 @@ public final class BalsaMember {
     public void pause() {
         freeze();
         isPaused = true;
-        applySeparation();
+        applyPartition();
     }
 
     boolean isPaused() {
@@ -161,7 +162,7 @@ public final class BalsaMember {
     /// Undoes [#disconnectClients], [#freeze] and [#pause].
     public void heal() {
         isPaused = false;
-        applySeparation();
+        applyPartition();
         clients.cut();
         clients.heal();
     }
@@ -193,7 +194,7 @@ public final class BalsaMember {
             server = null;
         }
         clients.close();
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -39,7 +39,7 @@ class LocksUnderFaultsTest {
     private final AtomicIntegerArray turns = new AtomicIntegerArray(CLIENTS);
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
-    private volatile boolean isOver;
+    private volatile boolean isStopped;
 
     /// What the store let a holder write.
     private record Write(long revision, long token) {}
@@ -64,7 +64,7 @@ class LocksUnderFaultsTest {
             var before = turns.get(client);
             Polling.until("client " + client + " gets the lock", () -> turns.get(client) > before);
         }
-        isOver = true;
+        isStopped = true;
         for (var thread : threads) {
             thread.interrupt();
             thread.join();
@@ -109,7 +109,7 @@ class LocksUnderFaultsTest {
         var options = ClientOptions.of(balsa.endpoints()).withTimeout(Duration.ofSeconds(20));
         try (var client = BalsaClient.of(options)) {
             var lock = client.recipes().withTtl(TTL).lock("a");
-            while (!isOver) {
+            while (!isStopped) {
                 try (var held = lock.acquire()) {
                     claim(id, held);
                     use(client, held);

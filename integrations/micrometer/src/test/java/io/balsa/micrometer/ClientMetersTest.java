@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ClientMetersTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
     void countsAttemptsByMemberAndOutcome() throws Exception {
         var away = TestCluster.unusedEndpoint();
-        var member = TestCluster.endpoint(group.alone());
+        var member = TestCluster.endpoint(cluster.alone());
         var registry = new SimpleMeterRegistry();
         var options = ClientOptions.of(away, member).withObserver(new ClientMeters(registry));
-        var keys = group.keep(BalsaClient.of(options)).keys();
+        var keys = cluster.keep(BalsaClient.of(options)).keys();
 
         keys.put("a", "1");
         keys.put("a", "2");

@@ -26,14 +26,14 @@ class BalsaLockProviderTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(50);
 
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private BalsaClient client;
     private BalsaLockProvider provider;
 
     @BeforeEach
     void start() throws Exception {
-        client = group.keep(BalsaClient.of(TestCluster.endpoint(group.alone())));
+        client = cluster.keep(BalsaClient.of(TestCluster.endpoint(cluster.alone())));
         provider = new BalsaLockProvider(client);
     }
 

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// milliseconds, so they run only on request, on an idle machine.
 @EnabledIfSystemProperty(named = "shedlock.kit", matches = "true")
 class ShedLockKitTest extends AbstractExtensibleLockProviderIntegrationTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private BalsaClient client;
 
     @BeforeEach
     void start() throws Exception {
-        client = group.keep(BalsaClient.of(TestCluster.endpoint(group.alone())));
+        client = cluster.keep(BalsaClient.of(TestCluster.endpoint(cluster.alone())));
         client.keys().put("connected", "");
     }
 

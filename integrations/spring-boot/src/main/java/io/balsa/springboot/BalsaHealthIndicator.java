@@ -11,7 +11,7 @@ import java.time.Duration;
 /// Performs a linearizable read, which requires a quorum.
 final class BalsaHealthIndicator extends AbstractHealthIndicator {
     /// Health probes have short timeouts.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// The key that `etcdctl endpoint health` reads, so that one permission covers both.
     private static final String KEY = "health";
@@ -25,7 +25,7 @@ final class BalsaHealthIndicator extends AbstractHealthIndicator {
 
     @Override
     protected void doHealthCheck(Health.Builder health) {
-        var answer = client.keys().withTimeout(PATIENCE).range(KeyRange.of(KEY));
-        health.up().withDetail("revision", answer.origin().revision());
+        var response = client.keys().withTimeout(TIMEOUT).range(KeyRange.of(KEY));
+        health.up().withDetail("revision", response.origin().revision());
     }
 }

@@ -34,10 +34,10 @@ class BalsaAutoConfigurationTest {
     private static EmbeddedMember member;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
+    static void start(@TempDir Path directory) throws Exception {
         member =
                 EmbeddedMember.start(
-                        MemberOptions.alone(folder)
+                        MemberOptions.alone(directory)
                                 .withClientPort("127.0.0.1:0")
                                 .with("raft.log_segment_bytes", "" + (4 << 20)));
     }
@@ -47,7 +47,7 @@ class BalsaAutoConfigurationTest {
         member.close();
     }
 
-    private static ApplicationContextRunner program() {
+    private static ApplicationContextRunner application() {
         return new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(
@@ -55,13 +55,13 @@ class BalsaAutoConfigurationTest {
                 .withPropertyValues("balsa.endpoints=" + member.endpoint().orElseThrow());
     }
 
-    private static Health health(AssertableApplicationContext program) {
-        return requireNonNull(program.getBean(HealthIndicator.class).health());
+    private static Health health(AssertableApplicationContext application) {
+        return requireNonNull(application.getBean(HealthIndicator.class).health());
     }
 
     @Test
     void givesAClientAndLocks() {
-        program()
+        application()
                 .run(context -> {
                     context.getBean(BalsaClient.class).keys().put("a", "1");
                     assertThat(member.client().keys().text("a")).contains("1");
@@ -81,7 +81,7 @@ class BalsaAutoConfigurationTest {
 
     @Test
     void tellsTheHealthOfTheGroup() {
-        program()
+        application()
                 .run(context -> {
                     // A first call loads classes, for longer than a check of health may wait.
                     context.getBean(BalsaClient.class).keys().get("first");
@@ -89,13 +89,13 @@ class BalsaAutoConfigurationTest {
                     assertThat(health.getStatus()).isEqualTo(Status.UP);
                     assertThat(health.getDetails()).containsKey("revision");
                 });
-        program()
+        application()
                 .withPropertyValues("balsa.endpoints=127.0.0.1:1")
                 .run(context -> {
                     var health = health(context);
                     assertThat(health.getStatus()).isEqualTo(Status.DOWN);
                 });
-        program()
+        application()
                 .withPropertyValues("management.health.balsa.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
     }
@@ -113,7 +113,7 @@ class BalsaAutoConfigurationTest {
 
     @Test
     void tellsAProgramThatItLeads() {
-        program()
+        application()
                 .withUserConfiguration(Reports.class)
                 .withPropertyValues("balsa.leader.role=reports")
                 .run(context -> {
@@ -133,7 +133,7 @@ class BalsaAutoConfigurationTest {
 
     @Test
     void usesTheClientOfTheProgramIfItHasOne() {
-        program()
+        application()
                 .withUserConfiguration(WithMember.class)
                 .run(context ->
                         assertThat(context).getBean(BalsaClient.class).isSameAs(member.client()));

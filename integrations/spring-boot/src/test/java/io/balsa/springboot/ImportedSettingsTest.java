@@ -31,10 +31,10 @@ class ImportedSettingsTest {
     private EmbeddedMember member;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
+    void start(@TempDir Path directory) throws Exception {
         member =
                 EmbeddedMember.start(
-                        MemberOptions.alone(folder)
+                        MemberOptions.alone(directory)
                                 .withClientPort("127.0.0.1:0")
                                 .with("raft.log_segment_bytes", "" + (4 << 20)));
     }

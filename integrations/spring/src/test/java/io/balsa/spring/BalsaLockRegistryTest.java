@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class BalsaLockRegistryTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private BalsaLockRegistry registry(BalsaClient client) {
         return new BalsaLockRegistry(client.recipes().withTtl(Duration.ofSeconds(60)), "locks/");
@@ -26,9 +26,9 @@ class BalsaLockRegistryTest {
     @Test
     @SuppressWarnings("LockNotBeforeTry") // It looks what happens between the two.
     void oneThreadOfAllProcessesHasALock() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
-        var here = registry(group.keep(BalsaClient.of(endpoint))).obtain("a");
-        var there = registry(group.keep(BalsaClient.of(endpoint))).obtain("a");
+        var endpoint = TestCluster.endpoint(cluster.alone());
+        var here = registry(cluster.keep(BalsaClient.of(endpoint))).obtain("a");
+        var there = registry(cluster.keep(BalsaClient.of(endpoint))).obtain("a");
         here.lock();
         assertThat(here.tryLock()).isTrue();
         assertThat(there.tryLock()).isFalse();
@@ -48,7 +48,7 @@ class BalsaLockRegistryTest {
     /// Spring's own election works with these locks.
     @Test
     void springElectsALeader() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(cluster.alone());
         var first = initiator(endpoint, "first");
         TestCluster.await(() -> isLeader(first));
         var second = initiator(endpoint, "second");
@@ -60,10 +60,10 @@ class BalsaLockRegistryTest {
     }
 
     private LockRegistryLeaderInitiator initiator(String endpoint, String id) {
-        var registry = registry(group.keep(BalsaClient.of(endpoint)));
+        var registry = registry(cluster.keep(BalsaClient.of(endpoint)));
         var initiator = new LockRegistryLeaderInitiator(registry, new DefaultCandidate(id, "role"));
         initiator.start();
-        group.keep(initiator::stop);
+        cluster.keep(initiator::stop);
         return initiator;
     }
 

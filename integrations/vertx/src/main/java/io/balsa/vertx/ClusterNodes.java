@@ -28,7 +28,9 @@ final class ClusterNodes implements AutoCloseable {
 
     private Set<String> ids(CachedPrefix.State state) {
         var ids = new TreeSet<String>();
-        state.keyValues().values().forEach(pair -> ids.add(pair.name().substring(prefixLength)));
+        state.keyValues()
+                .values()
+                .forEach(keyValue -> ids.add(keyValue.name().substring(prefixLength)));
         return ids;
     }
 
@@ -40,14 +42,16 @@ final class ClusterNodes implements AutoCloseable {
         var now = ids(state);
         var before = known;
         known = now;
-        var told = listener.get();
-        if (told == null) {
+        var current = listener.get();
+        if (current == null) {
             return;
         }
         now.stream()
                 .filter(id -> !before.contains(id) && !id.equals(self))
-                .forEach(told::nodeAdded);
-        before.stream().filter(id -> !now.contains(id) && !id.equals(self)).forEach(told::nodeLeft);
+                .forEach(current::nodeAdded);
+        before.stream()
+                .filter(id -> !now.contains(id) && !id.equals(self))
+                .forEach(current::nodeLeft);
     }
 
     @Override

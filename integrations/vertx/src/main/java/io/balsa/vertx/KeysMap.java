@@ -34,12 +34,13 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
     }
 
     CompletableFuture<@Nullable V> get(K key) {
-        return keys.get(key(key)).thenApply(pair -> pair.map(KeysMap::<V>value).orElse(null));
+        return keys.get(key(key))
+                .thenApply(keyValue -> keyValue.map(KeysMap::<V>value).orElse(null));
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // As ValueFormat.decode.
-    private static <V> V value(KeyValue pair) {
-        return ValueFormat.decode(pair.value());
+    private static <V> V value(KeyValue keyValue) {
+        return ValueFormat.decode(keyValue.value());
     }
 
     /// Writes an entry if the condition holds, and returns the previous value.
@@ -74,7 +75,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
 
     /// @param succeeded whether the condition held
     /// @param before the previous value; null for none
-    record Change<V>(boolean isMade, @Nullable V before) {}
+    record Change<V>(boolean succeeded, @Nullable V before) {}
 
     private CompletableFuture<Change<V>> change(
             ByteString name, Function<ByteString, Condition[]> when, Operation what) {
@@ -127,10 +128,10 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
         return keys.range(all())
                 .thenApply(page -> {
                     var entries = new HashMap<K, V>();
-                    for (var pair : page.keyValues()) {
+                    for (var keyValue : page.keyValues()) {
                         entries.put(
-                                ValueFormat.decode(pair.key().substring(prefix.size())),
-                                value(pair));
+                                ValueFormat.decode(keyValue.key().substring(prefix.size())),
+                                value(keyValue));
                     }
                     return entries;
                 });

@@ -51,7 +51,7 @@ final class NodeKeys {
                         ttl,
                         state -> {
                             if (state == LeaseState.LOST) {
-                                comeBack();
+                                reregister();
                             }
                         });
     }
@@ -66,7 +66,7 @@ final class NodeKeys {
         return client.asyncKeys().delete(KeyRange.of(key)).thenApply(done -> null);
     }
 
-    private void comeBack() {
+    private void reregister() {
         while (true) {
             try {
                 if (!writeAgain()) {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /// Adapts a [KeysMap] to Vert.x.
 final class SharedMap<K, V> implements AsyncMap<K, V> {
-    private static final long FOR_EVER = 0;
+    private static final long NO_TTL = 0;
 
     private final Vertx vertx;
     private final KeysMap<K, V> entries;
@@ -28,8 +28,8 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
         this.entries = entries;
     }
 
-    private <T extends @Nullable Object> Future<T> future(CompletableFuture<T> answer) {
-        return Future.fromCompletionStage(answer, vertx.getOrCreateContext());
+    private <T extends @Nullable Object> Future<T> future(CompletableFuture<T> result) {
+        return Future.fromCompletionStage(result, vertx.getOrCreateContext());
     }
 
     private Future<@Nullable V> put(
@@ -44,7 +44,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Void> put(K key, V value) {
-        return put(key, value, FOR_EVER);
+        return put(key, value, NO_TTL);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<@Nullable V> putIfAbsent(K key, V value) {
-        return putIfAbsent(key, value, FOR_EVER);
+        return putIfAbsent(key, value, NO_TTL);
     }
 
     @Override
@@ -70,12 +70,12 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
     @Override
     public Future<Boolean> removeIfPresent(K key, V value) {
         return future(
-                entries.remove(key, KeysMap.ifValue(value)).thenApply(KeysMap.Change::isMade));
+                entries.remove(key, KeysMap.ifValue(value)).thenApply(KeysMap.Change::succeeded));
     }
 
     @Override
     public Future<@Nullable V> replace(K key, V value) {
-        return replace(key, value, FOR_EVER);
+        return replace(key, value, NO_TTL);
     }
 
     @Override
@@ -85,14 +85,14 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V expected, V value) {
-        return replaceIfPresent(key, expected, value, FOR_EVER);
+        return replaceIfPresent(key, expected, value, NO_TTL);
     }
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V expected, V value, long millis) {
         return future(
                 entries.put(key, value, millis, KeysMap.ifValue(expected))
-                        .thenApply(KeysMap.Change::isMade));
+                        .thenApply(KeysMap.Change::succeeded));
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// The event bus subscriptions by address. Cluster-wide subscriptions are keys, which this process
 /// caches; local-only ones are kept in memory.
 final class Subscriptions implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final KeyNames names;
     private final CachedPrefix all;
@@ -47,15 +47,15 @@ final class Subscriptions implements AutoCloseable {
         return ByteString.copyFrom(buffer.getBytes());
     }
 
-    private static RegistrationInfo decode(KeyValue pair) {
+    private static RegistrationInfo decode(KeyValue keyValue) {
         var wanted = new RegistrationInfo();
-        wanted.readFromBuffer(0, Buffer.buffer(pair.value().toByteArray()));
+        wanted.readFromBuffer(0, Buffer.buffer(keyValue.value().toByteArray()));
         return wanted;
     }
 
     void addLocal(String address, RegistrationInfo wanted) {
         local.computeIfAbsent(address, any -> new CopyOnWriteArrayList<>()).add(wanted);
-        tell(address);
+        notifyListener(address);
     }
 
     void removeLocal(String address, RegistrationInfo wanted) {
@@ -65,13 +65,13 @@ final class Subscriptions implements AutoCloseable {
                     left.remove(wanted);
                     return left.isEmpty() ? null : left;
                 });
-        tell(address);
+        notifyListener(address);
     }
 
     /// The subscriptions to an address, including all made before this call. Blocks until the cache
     /// has them.
     List<RegistrationInfo> latest(String address) {
-        if (!all.refresh(PATIENCE)) {
+        if (!all.refresh(TIMEOUT)) {
             throw new IllegalStateException("timed out reading the subscriptions to " + address);
         }
         return known(address);
@@ -80,11 +80,11 @@ final class Subscriptions implements AutoCloseable {
     private List<RegistrationInfo> known(String address) {
         var found = new ArrayList<>(local.getOrDefault(address, List.of()));
         var prefix = ByteString.copyFromUtf8(names.subscriptions(address));
-        for (var pair : all.state().keyValues().tailMap(prefix).values()) {
-            if (!pair.key().startsWith(prefix)) {
+        for (var keyValue : all.state().keyValues().tailMap(prefix).values()) {
+            if (!keyValue.key().startsWith(prefix)) {
                 break;
             }
-            found.add(decode(pair));
+            found.add(decode(keyValue));
         }
         return found;
     }
@@ -92,21 +92,21 @@ final class Subscriptions implements AutoCloseable {
     private synchronized void compare(CachedPrefix.State now) {
         var changed = new TreeSet<String>();
         now.keyValues()
-                .forEach((key, pair) -> {
+                .forEach((key, keyValue) -> {
                     if (!known.containsKey(key)) {
-                        changed.add(names.address(pair.name()));
+                        changed.add(names.address(keyValue.name()));
                     }
                 });
-        known.forEach((key, pair) -> {
+        known.forEach((key, keyValue) -> {
             if (!now.keyValues().containsKey(key)) {
-                changed.add(names.address(pair.name()));
+                changed.add(names.address(keyValue.name()));
             }
         });
         known = now.keyValues();
-        changed.forEach(this::tell);
+        changed.forEach(this::notifyListener);
     }
 
-    private void tell(String address) {
+    private void notifyListener(String address) {
         if (listener != null && listener.wantsUpdatesFor(address)) {
             listener.registrationsUpdated(new RegistrationUpdateEvent(address, known(address)));
         }

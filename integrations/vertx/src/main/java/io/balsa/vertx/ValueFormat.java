@@ -82,7 +82,8 @@ final class ValueFormat {
 
     private static Object serializable(ByteString content)
             throws IOException, ClassNotFoundException {
-        try (var in = new TypesOfProgram(new ByteArrayInputStream(content.toByteArray()))) {
+        try (var in =
+                new ContextObjectInputStream(new ByteArrayInputStream(content.toByteArray()))) {
             return in.readObject();
         }
     }
@@ -94,8 +95,8 @@ final class ValueFormat {
     }
 
     /// Resolves classes with the application's class loader.
-    private static final class TypesOfProgram extends ObjectInputStream {
-        TypesOfProgram(InputStream in) throws IOException {
+    private static final class ContextObjectInputStream extends ObjectInputStream {
+        ContextObjectInputStream(InputStream in) throws IOException {
             super(in);
         }
 

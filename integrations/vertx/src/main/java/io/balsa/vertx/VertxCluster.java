@@ -90,17 +90,17 @@ public final class VertxCluster implements ClusterManager {
         return now;
     }
 
-    private static <T extends @Nullable Object> void pass(
-            CompletableFuture<T> outcome, Completable<? super T> answer) {
-        Results.ignore(outcome.whenComplete(answer::complete));
+    private static <T extends @Nullable Object> void forward(
+            CompletableFuture<T> outcome, Completable<? super T> promise) {
+        Results.ignore(outcome.whenComplete(promise::complete));
     }
 
-    private <T extends @Nullable Object> void blocking(Callable<T> work, Completable<T> answer) {
-        vertx().executeBlocking(work, false).onComplete(answer);
+    private <T extends @Nullable Object> void blocking(Callable<T> work, Completable<T> promise) {
+        vertx().executeBlocking(work, false).onComplete(promise);
     }
 
     @Override
-    public void join(Completable<Void> answer) {
+    public void join(Completable<Void> promise) {
         blocking(
                 () -> {
                     var keys = new NodeKeys(client, ttl, this::onReturn);
@@ -120,7 +120,7 @@ public final class VertxCluster implements ClusterManager {
                                             registrationListener));
                     return null;
                 },
-                answer);
+                promise);
     }
 
     private void onReturn() {
@@ -130,21 +130,21 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public void leave(Completable<Void> answer) {
+    public void leave(Completable<Void> promise) {
         var left = joined;
         joined = null;
         if (left == null) {
-            answer.succeed();
+            promise.succeed();
             return;
         }
         left.nodes.close();
         left.subscriptions.close();
         var releases = locks.stream().map(HeldLock::release).toArray(CompletableFuture[]::new);
-        pass(
+        forward(
                 CompletableFuture.allOf(releases)
                         .handle((done, lost) -> null)
                         .thenCompose(done -> left.keys.close()),
-                answer);
+                promise);
     }
 
     @Override
@@ -168,12 +168,12 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public void setNodeInfo(NodeInfo info, Completable<Void> answer) {
+    public void setNodeInfo(NodeInfo info, Completable<Void> promise) {
         nodeInfo = info;
         var buffer = Buffer.buffer();
         info.writeToBuffer(buffer);
         var value = ByteString.copyFrom(buffer.getBytes());
-        pass(joined().keys.put(names.nodes() + nodeId, value), answer);
+        forward(joined().keys.put(names.nodes() + nodeId, value), promise);
     }
 
     @Override
@@ -182,16 +182,20 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public void getNodeInfo(String id, Completable<NodeInfo> answer) {
-        pass(client.asyncKeys().get(names.nodes() + id).thenApply(pair -> info(id, pair)), answer);
+    public void getNodeInfo(String id, Completable<NodeInfo> promise) {
+        forward(
+                client.asyncKeys()
+                        .get(names.nodes() + id)
+                        .thenApply(keyValue -> info(id, keyValue)),
+                promise);
     }
 
-    private static NodeInfo info(String id, Optional<KeyValue> pair) {
-        if (pair.isEmpty() || pair.get().value().isEmpty()) {
+    private static NodeInfo info(String id, Optional<KeyValue> keyValue) {
+        if (keyValue.isEmpty() || keyValue.get().value().isEmpty()) {
             throw new VertxException("no such node: " + id, true);
         }
         var info = new NodeInfo();
-        info.readFromBuffer(0, Buffer.buffer(pair.get().value().toByteArray()));
+        info.readFromBuffer(0, Buffer.buffer(keyValue.get().value().toByteArray()));
         return info;
     }
 
@@ -201,33 +205,34 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public void addRegistration(String address, RegistrationInfo wanted, Completable<Void> answer) {
+    public void addRegistration(
+            String address, RegistrationInfo wanted, Completable<Void> promise) {
         var now = joined();
         if (wanted.localOnly()) {
             now.subscriptions.addLocal(address, wanted);
-            answer.succeed();
+            promise.succeed();
             return;
         }
         var key = now.subscriptions.key(address, wanted);
-        pass(now.keys.put(key, Subscriptions.encode(wanted)), answer);
+        forward(now.keys.put(key, Subscriptions.encode(wanted)), promise);
     }
 
     @Override
     public void removeRegistration(
-            String address, RegistrationInfo wanted, Completable<Void> answer) {
+            String address, RegistrationInfo wanted, Completable<Void> promise) {
         var now = joined();
         if (wanted.localOnly()) {
             now.subscriptions.removeLocal(address, wanted);
-            answer.succeed();
+            promise.succeed();
             return;
         }
-        pass(now.keys.remove(now.subscriptions.key(address, wanted)), answer);
+        forward(now.keys.remove(now.subscriptions.key(address, wanted)), promise);
     }
 
     @Override
-    public void getRegistrations(String address, Completable<List<RegistrationInfo>> answer) {
+    public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
         var subscriptions = joined().subscriptions;
-        blocking(() -> subscriptions.latest(address), answer);
+        blocking(() -> subscriptions.latest(address), promise);
     }
 
     private <K, V> KeysMap<K, V> entries(String name) {
@@ -235,8 +240,8 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> answer) {
-        answer.succeed(new SharedMap<>(vertx(), entries(name)));
+    public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> promise) {
+        promise.succeed(new SharedMap<>(vertx(), entries(name)));
     }
 
     @Override
@@ -245,18 +250,18 @@ public final class VertxCluster implements ClusterManager {
     }
 
     @Override
-    public void getCounter(String name, Completable<Counter> answer) {
+    public void getCounter(String name, Completable<Counter> promise) {
         var number = client.recipes().counter(names.counter(name));
-        answer.succeed(new SharedCounter(vertx(), number));
+        promise.succeed(new SharedCounter(vertx(), number));
     }
 
     @Override
-    public void getLockWithTimeout(String name, long timeout, Completable<Lock> answer) {
+    public void getLockWithTimeout(String name, long timeout, Completable<Lock> promise) {
         var lock = client.recipes().withTtl(ttl).lock(names.lock(name));
-        pass(
+        forward(
                 lock.tryAcquireAsync(Duration.ofMillis(timeout))
                         .thenApply(held -> lock(name, held)),
-                answer);
+                promise);
     }
 
     private Lock lock(String name, Optional<HeldLock> held) {

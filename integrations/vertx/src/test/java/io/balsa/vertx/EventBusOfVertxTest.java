@@ -30,8 +30,9 @@ public class EventBusOfVertxTest extends ClusteredEventBusTest {
                 .completion()
                 .await();
 
-        var patient = new DeliveryOptions().setSendTimeout(60_000);
+        var longTimeout = new DeliveryOptions().setSendTimeout(60_000);
         assertEquals(
-                "pong", vertices[0].eventBus().request(ADDRESS1, "ping", patient).await().body());
+                "pong",
+                vertices[0].eventBus().request(ADDRESS1, "ping", longTimeout).await().body());
     }
 }

@@ -13,22 +13,22 @@ import java.util.UUID;
 
 /// A member in the process of the tests, which are for JUnit 4. All tests of a class share it.
 final class MemberRule extends ExternalResource {
-    private final TemporaryFolder folder = new TemporaryFolder();
+    private final TemporaryFolder directory = new TemporaryFolder();
     private @Nullable EmbeddedMember member;
 
     @Override
     protected void before() throws Throwable {
-        folder.create();
+        directory.create();
         member =
                 EmbeddedMember.start(
-                        MemberOptions.alone(folder.getRoot().toPath())
+                        MemberOptions.alone(directory.getRoot().toPath())
                                 .with("raft.log_segment_bytes", "" + (4 << 20)));
     }
 
     @Override
     protected void after() {
         requireNonNull(member).close();
-        folder.delete();
+        directory.delete();
     }
 
     /// The prefix of a cluster of its own.

@@ -32,8 +32,8 @@ class VertxClusterTest {
     }
 
     @Test
-    void aNodeThatWasMissedComesBack(@TempDir Path folder) throws Exception {
-        var options = MemberOptions.alone(folder).with("raft.log_segment_bytes", "" + (4 << 20));
+    void aNodeThatWasMissedComesBack(@TempDir Path directory) throws Exception {
+        var options = MemberOptions.alone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             var keys = member.client().keys();
             var here = join(member);
@@ -46,7 +46,7 @@ class VertxClusterTest {
             var lease = keys.range(subscriptions).keyValues().get(0).lease();
             member.client().leases().revoke(lease);
             assertThat(keys.range(subscriptions).keyValues())
-                    .noneMatch(pair -> pair.lease() == lease);
+                    .noneMatch(keyValue -> keyValue.lease() == lease);
 
             Polling.until("it is back", () -> keys.range(subscriptions).count() == 1);
             here.eventBus().send("orders", "Ada");

@@ -146,7 +146,7 @@ public final class Main {
                             CommandLineFailure.usage(
                                     "%s is not valid in this terminal's character set"
                                             .formatted(argument));
-                    return tell(failure.remedy("Set LC_ALL=C.UTF-8."), commandLine(), given);
+                    return report(failure.hint("Set LC_ALL=C.UTF-8."), commandLine(), given);
                 }
             }
             var libraries = Thread.ofPlatform().daemon().start(() -> prepareLibraries(given));
@@ -195,44 +195,42 @@ public final class Main {
         var suggestions = new StringWriter();
         UnmatchedArgumentException.printSuggestions(failure, new PrintWriter(suggestions, true));
         var help = "See '%s --help'.".formatted(command.getCommandSpec().qualifiedName());
-        var remedy = suggestions + dashes(command, arguments) + help;
-        return tell(
-                CommandLineFailure.usage("" + failure.getMessage()).remedy(remedy),
-                command,
-                arguments);
+        var hint = suggestions + dashes(command, arguments) + help;
+        return report(
+                CommandLineFailure.usage("" + failure.getMessage()).hint(hint), command, arguments);
     }
 
     /// A hint for keys that look like options.
     private static String dashes(CommandLine command, List<String> arguments) {
         var spec = command.getCommandSpec();
-        var isOneStrange =
+        var hasUnknownOption =
                 !arguments.contains("--")
                         && arguments.stream()
                                 .filter(argument -> argument.matches("-.+"))
                                 .anyMatch(argument ->
                                         spec.findOption(argument.split("=", 2)[0]) == null);
-        return isOneStrange ? "Put arguments that begin with - after --.\n" : "";
+        return hasUnknownOption ? "Put arguments that begin with - after --.\n" : "";
     }
 
     /// One line for expected failures, the stack trace for others.
     private static int explain(Exception failure, CommandLine command, List<String> arguments) {
         if (failure instanceof CommandLineFailure expected) {
-            return tell(expected, command, arguments);
+            return report(expected, command, arguments);
         }
-        if (!OutputFormat.isJsonAskedFor(arguments)) {
+        if (!OutputFormat.isJsonRequested(arguments)) {
             failure.printStackTrace(command.getErr());
         }
-        return tell(
+        return report(
                 CommandLineFailure.failed("internal error: " + failure, failure),
                 command,
                 arguments);
     }
 
-    private static int tell(
+    private static int report(
             CommandLineFailure failure, CommandLine command, List<String> arguments) {
         var err = command.getErr();
         err.println(
-                OutputFormat.isJsonAskedFor(arguments)
+                OutputFormat.isJsonRequested(arguments)
                         ? failure.json()
                         : "balsa: " + failure.text());
         return failure.exitCode();

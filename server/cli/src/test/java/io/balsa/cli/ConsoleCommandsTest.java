@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// Checks that the commands that the web console shows exist. They are taken from its sources, so
 /// those of dialogs that no test opens are checked, too.
 class ConsoleCommandsTest {
-    private static final Path FOLDER =
+    private static final Path DIRECTORY =
             Path.of("../../server/app/src/main/resources/io/balsa/server/console");
 
     /// What a view gives as the arguments of `balsa`, up to the end of the line.
@@ -32,7 +32,7 @@ class ConsoleCommandsTest {
     @Test
     void showsOnlyCommandsAndOptionsThatExist() throws IOException {
         var commands = new ArrayList<String>();
-        try (var files = Files.list(FOLDER)) {
+        try (var files = Files.list(DIRECTORY)) {
             for (var file : files.toList()) {
                 commands.addAll(commands(Files.readString(file)));
             }

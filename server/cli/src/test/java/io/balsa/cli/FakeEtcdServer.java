@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 
 /// A small server of etcd's KV service for tests. It counts requests, and can delay or fail them.
 public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoCloseable {
-    private final NavigableMap<ByteString, KeyValue> pairs =
+    private final NavigableMap<ByteString, KeyValue> keyValues =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
     private final List<Runnable> heldBack = new ArrayList<>();
     private final Server server;
@@ -77,59 +77,59 @@ public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoClose
     }
 
     @Override
-    public void put(PutRequest request, StreamObserver<PutResponse> answer) {
+    public void put(PutRequest request, StreamObserver<PutResponse> response) {
         var number = puts.incrementAndGet();
         arrive(() -> {
             if (failEvery > 0 && number % failEvery == 0) {
-                answer.onError(
+                response.onError(
                         Status.UNAVAILABLE
                                 .withDescription("etcdserver: no leader")
                                 .asRuntimeException());
                 return;
             }
             store(request);
-            answer.onNext(PutResponse.newBuilder().setHeader(header()).build());
-            answer.onCompleted();
+            response.onNext(PutResponse.newBuilder().setHeader(header()).build());
+            response.onCompleted();
         });
     }
 
     @Override
-    public void range(RangeRequest request, StreamObserver<RangeResponse> answer) {
+    public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
         ranges.incrementAndGet();
         arrive(() -> {
             var all = List.copyOf(range(request.getKey(), request.getRangeEnd()).values());
             var limit =
                     request.getLimit() > 0 ? Math.min(request.getLimit(), all.size()) : all.size();
-            answer.onNext(
+            response.onNext(
                     RangeResponse.newBuilder()
                             .setHeader(header())
                             .addAllKvs(all.subList(0, (int) limit))
                             .setCount(all.size())
                             .setMore(limit < all.size())
                             .build());
-            answer.onCompleted();
+            response.onCompleted();
         });
     }
 
     @Override
     public void deleteRange(
-            DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> answer) {
+            DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> response) {
         arrive(() -> {
             var range = range(request.getKey(), request.getRangeEnd());
             var deleted = range.size();
             range.clear();
             revision++;
-            answer.onNext(
+            response.onNext(
                     DeleteRangeResponse.newBuilder()
                             .setHeader(header())
                             .setDeleted(deleted)
                             .build());
-            answer.onCompleted();
+            response.onCompleted();
         });
     }
 
     public synchronized int size() {
-        return pairs.size();
+        return keyValues.size();
     }
 
     private synchronized void arrive(Runnable work) {
@@ -148,8 +148,8 @@ public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoClose
 
     private void store(PutRequest request) {
         revision++;
-        var old = pairs.get(request.getKey());
-        pairs.put(
+        var old = keyValues.get(request.getKey());
+        keyValues.put(
                 request.getKey(),
                 KeyValue.newBuilder()
                         .setKey(request.getKey())
@@ -162,10 +162,10 @@ public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoClose
 
     private NavigableMap<ByteString, KeyValue> range(ByteString first, ByteString end) {
         if (end.isEmpty()) {
-            return pairs.subMap(first, true, first, true);
+            return keyValues.subMap(first, true, first, true);
         }
         var isOpen = end.size() == 1 && end.byteAt(0) == 0;
-        return isOpen ? pairs.tailMap(first, true) : pairs.subMap(first, true, end, false);
+        return isOpen ? keyValues.tailMap(first, true) : keyValues.subMap(first, true, end, false);
     }
 
     private ResponseHeader header() {

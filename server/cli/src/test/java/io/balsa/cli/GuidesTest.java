@@ -3,58 +3,54 @@ package io.balsa.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Checks that the commands in the guides exist. Those of its four uses also run, in
-/// `UsageGuideTest`.
+/// Parses every `balsa` command in the code blocks of the documents, including those that cannot be
+/// run. `DocumentedCommandsTest` runs the others, which takes minutes.
 class GuidesTest {
-    private static final Path DOCUMENTS = Path.of("../..", "docs");
-    private static final Pattern OUR_COMMAND = Pattern.compile("\\./balsa ([^|<>#)&;]+)");
+    private static final Path DOCUMENTS = Path.of("../../docs");
+    private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```(?:sh|console)\n(.*?)```");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)(?:\\./|bin/|^ *|\\$ |-- )balsa ([^|<>#)&;\n]+)");
     private static final Pattern WORD = Pattern.compile("(\"[^\"]*\"|'[^']*'|[^ ])+");
-    private static final String SOME_LEASE = "694d81417acd4a07";
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "use/usage-guide.md",
-                "use/usage-guide.zh.md",
-                "use/from-etcd.md",
-                "use/from-zookeeper.md",
-                "use/from-consul.md",
-                "operate/operations.md"
-            })
-    void namesOnlyCommandsAndOptionsThatExist(String guide) throws IOException {
-        var commands = commands(code(guide));
+    @Test
+    void useOnlyCommandsAndOptionsThatExist() throws IOException {
+        var commands = commands();
 
         assertThat(commands).isNotEmpty();
         for (var command : commands) {
-            var words = WORD.matcher(command.replace("$lease", SOME_LEASE)).results();
-            var arguments = words.map(MatchResult::group).toArray(String[]::new);
+            var words = WORD.matcher(withSampleValues(command)).results();
+            var arguments = words.map(MatchResult::cluster).toArray(String[]::new);
             assertThatCode(() -> Main.commandLine().parseArgs(arguments))
                     .as(command)
                     .doesNotThrowAnyException();
         }
     }
 
-    private static List<String> commands(List<String> lines) {
-        return lines.stream()
-                .flatMap(line -> OUR_COMMAND.matcher(line).results())
-                .map(command -> command.group(1).strip())
-                .toList();
+    private static String withSampleValues(String command) {
+        return command.replace("$lease", "694d81417acd4a07").replace("$members", "127.0.0.1:2379");
     }
 
-    private static List<String> code(String guide) throws IOException {
-        return Files.readAllLines(DOCUMENTS.resolve(guide)).stream()
-                .filter(line -> line.startsWith("    "))
-                .map(String::strip)
-                .toList();
+    private static List<String> commands() throws IOException {
+        var commands = new ArrayList<String>();
+        try (var files = Files.walk(DOCUMENTS)) {
+            for (var page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                SHELL_BLOCK
+                        .matcher(Files.readString(page).replace("\\\n", " "))
+                        .results()
+                        .flatMap(block -> COMMAND.matcher(block.group(1)).results())
+                        .forEach(command -> commands.add(command.group(1).strip()));
+            }
+        }
+        return commands;
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that a failure with `--output json` is one object on one line of standard error.
 class JsonFailuresTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @ParameterizedTest
     @ValueSource(
@@ -59,7 +59,7 @@ class JsonFailuresTest {
 
     @Test
     void whatAMemberRefusesAndWhatIsNotThere() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(cluster.alone());
 
         var unknown =
                 failure(CliRunner.run("cluster", "promote", "9", "-o", "json", "-e", endpoint));

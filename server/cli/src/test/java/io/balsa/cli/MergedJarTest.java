@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.jar.JarFile;
 
 class MergedJarTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void javaAcceptsEveryClassInTheNewFormat() throws Exception {
 
-        var upgraded = folder.resolve("picocli.jar");
+        var upgraded = directory.resolve("picocli.jar");
 
         MergedJar.write(upgraded, List.of(jarOf(CommandLine.class)));
 
@@ -50,7 +50,7 @@ class MergedJarTest {
 
     @Test
     void joinsTheServicesOfAllJars() throws Exception {
-        var merged = folder.resolve("all.jar");
+        var merged = directory.resolve("all.jar");
         var core = jarOf(Class.forName("io.grpc.internal.DnsNameResolverProvider"));
 
         MergedJar.write(merged, List.of(core, jarOf(NettyChannelBuilder.class)));

@@ -60,8 +60,8 @@ public final class EmbeddedMember implements AutoCloseable {
     /// @param directory the data directory; created if it does not exist
     /// @throws StartException if it cannot start, for example because another member uses the
     ///   directory
-    public static EmbeddedMember start(Path folder) throws StartException {
-        return start(MemberOptions.standalone(folder));
+    public static EmbeddedMember start(Path directory) throws StartException {
+        return start(MemberOptions.standalone(directory));
     }
 
     /// Starts a member. Its client's calls wait until the cluster has a leader.

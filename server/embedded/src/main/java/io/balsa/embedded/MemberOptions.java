@@ -24,8 +24,9 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     /// A single-member cluster that opens no port.
     ///
     /// @param directory the data directory; created if it does not exist
-    public static MemberOptions standalone(Path folder) {
-        return new MemberOptions(usual(folder), OpenPorts.NONE).with("node.listen_addr", ANY_PORT);
+    public static MemberOptions standalone(Path directory) {
+        return new MemberOptions(usual(directory), OpenPorts.NONE)
+                .with("node.listen_addr", ANY_PORT);
     }
 
     /// One member of a cluster of several, each in its own process. The cluster is available once a
@@ -36,7 +37,7 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     /// @param members the ids and peer addresses of the initial members, such as `10.0.0.1:2380`.
     ///   Must be identical on all of them
     /// @throws IllegalArgumentException if `id` is not among `members`
-    public static MemberOptions ofCluster(Path folder, long id, Map<Long, String> members) {
+    public static MemberOptions ofCluster(Path directory, long id, Map<Long, String> members) {
         var others = new TreeMap<>(members);
         var listen = others.remove(id);
         if (listen == null) {
@@ -46,16 +47,16 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
         var peers = new StringBuilder();
         others.forEach((other, address) ->
                 peers.append(peers.isEmpty() ? "" : ",").append(other).append('=').append(address));
-        return new MemberOptions(usual(folder), OpenPorts.PEER_ONLY)
+        return new MemberOptions(usual(directory), OpenPorts.PEER_ONLY)
                 .with("node.node_id", Long.toString(id))
                 .with("node.listen_addr", listen)
                 .with("cluster.peers", peers.toString());
     }
 
-    private static Map<String, String> usual(Path folder) {
+    private static Map<String, String> usual(Path directory) {
         return Map.of(
                 "node.data_dir",
-                folder.toString(),
+                directory.toString(),
                 "http.listen_addr",
                 ANY_PORT,
                 "cluster.bootstrap",

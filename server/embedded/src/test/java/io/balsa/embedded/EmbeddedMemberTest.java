@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 class EmbeddedMemberTest {
     private static final String SMALL_SEGMENTS = "" + (4 << 20);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
     private final List<EmbeddedMember> members = new ArrayList<>();
 
     @AfterEach
@@ -41,7 +41,7 @@ class EmbeddedMemberTest {
 
     @Test
     void keepsItsDataWithoutAnyPort() throws Exception {
-        var options = MemberOptions.standalone(folder);
+        var options = MemberOptions.standalone(directory);
         try (var member = EmbeddedMember.start(options)) {
             member.client().keys().put("a", "1");
             assertThat(member.endpoint()).isEmpty();
@@ -77,7 +77,7 @@ class EmbeddedMemberTest {
 
     @Test
     void givesAProgramLocksWatchesAndLeases() throws Exception {
-        var client = start(MemberOptions.standalone(folder)).client();
+        var client = start(MemberOptions.standalone(directory)).client();
         var seen = new AtomicReference<String>();
         try (var settings =
                         client.recipes().configuration("settings/", it -> it.text("a", "none"));
@@ -92,7 +92,7 @@ class EmbeddedMemberTest {
 
     @Test
     void servesOtherProcessesIfItHasAPort() throws Exception {
-        var member = start(MemberOptions.standalone(folder).withClientPort("127.0.0.1:0"));
+        var member = start(MemberOptions.standalone(directory).withClientPort("127.0.0.1:0"));
         member.client().keys().put("a", "1");
 
         try (var outside = BalsaClient.of(member.endpoint().orElseThrow())) {
@@ -109,17 +109,17 @@ class EmbeddedMemberTest {
                         2L, "127.0.0.1:" + ports.get(1),
                         3L, "127.0.0.1:" + ports.get(2));
         for (var id = 1L; id <= 3; id++) {
-            start(MemberOptions.ofCluster(folder.resolve("" + id), id, addresses));
+            start(MemberOptions.ofCluster(directory.resolve("" + id), id, addresses));
         }
-        members.get(1).client().keys().withTimeout(PATIENCE).put("a", "1");
+        members.get(1).client().keys().withTimeout(TIMEOUT).put("a", "1");
 
         for (var id : List.of(1L, 2L, 3L)) {
-            members.get(0).client().admin().withTimeout(PATIENCE).transfer(id);
+            members.get(0).client().admin().withTimeout(TIMEOUT).transfer(id);
             Polling.until("member %d leads".formatted(id), () -> leader(members.get(0)) == id);
         }
         members.removeLast().close();
 
-        assertThat(members.get(0).client().keys().withTimeout(PATIENCE).text("a")).contains("1");
+        assertThat(members.get(0).client().keys().withTimeout(TIMEOUT).text("a")).contains("1");
         assertThat(leader(members.get(0))).isNotEqualTo(3);
     }
 
@@ -130,7 +130,7 @@ class EmbeddedMemberTest {
 
     @Test
     void failsCallsInsteadOfLettingThemWaitWhenItEnds() throws Exception {
-        var member = start(MemberOptions.standalone(folder));
+        var member = start(MemberOptions.standalone(directory));
         var client = member.client();
         client.recipes().lock("a").acquire();
         var waiting = client.recipes().lock("a").acquireAsync();

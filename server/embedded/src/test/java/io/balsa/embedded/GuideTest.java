@@ -13,16 +13,16 @@ class GuideTest {
     private static final Path SOURCE = Path.of("src/test/java/io/balsa/embedded/Reports.java");
 
     @Test
-    void showsAProgramThatCompilesAndRuns(@TempDir Path folder) throws Exception {
+    void showsAProgramThatCompilesAndRuns(@TempDir Path directory) throws Exception {
         var source = Files.readString(SOURCE);
-        var program = source.substring(source.indexOf("class Reports"));
-        assertThat(Files.readString(Path.of("../../docs/embed/member.md"))).contains(program);
+        var application = source.substring(source.indexOf("class Reports"));
+        assertThat(Files.readString(Path.of("../../docs/embed/member.md"))).contains(application);
 
         for (var run = 1; run <= 2; run++) {
-            Reports.main(new String[] {folder.toString()});
+            Reports.main(new String[] {directory.toString()});
         }
 
-        try (var member = EmbeddedMember.start(folder)) {
+        try (var member = EmbeddedMember.start(directory)) {
             assertThat(member.client().keys().text("reports")).contains("2");
         }
     }

@@ -30,8 +30,8 @@ class GuideTest {
     }
 
     @Test
-    void aProgramWithAMemberInsideLeads(@TempDir Path folder) {
-        var arguments = new String[] {"--shop.data=" + folder, "--balsa.leader.role=reports"};
+    void aProgramWithAMemberInsideLeads(@TempDir Path directory) {
+        var arguments = new String[] {"--shop.data=" + directory, "--balsa.leader.role=reports"};
         try (var shop = SpringApplication.run(Shop.class, arguments)) {
             shop.getBean(BalsaClient.class).keys().put("a", "1");
 

@@ -18,8 +18,8 @@ class Shop {
     }
 
     @Bean
-    EmbeddedMember member(@Value("${shop.data}") Path folder) throws StartException {
-        return EmbeddedMember.start(folder);
+    EmbeddedMember member(@Value("${shop.data}") Path directory) throws StartException {
+        return EmbeddedMember.start(directory);
     }
 
     @Bean(destroyMethod = "") // It ends with the member.

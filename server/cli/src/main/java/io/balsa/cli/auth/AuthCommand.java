@@ -42,8 +42,8 @@ public final class AuthCommand {
     @Command(name = "status", description = "Shows whether authentication is enabled.")
     int status(@Mixin ClientCommandOptions options) {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var isEnabled = group.users("reading", AsyncUsers::isEnabled);
+        try (var client = options.openClient(command.getErr())) {
+            var isEnabled = client.users("reading", AsyncUsers::isEnabled);
             command.getOut().println(isEnabled ? "enabled" : "disabled");
             command.getOut().flush();
             return ExitCode.OK;
@@ -51,6 +51,6 @@ public final class AuthCommand {
     }
 
     private int change(ClientCommandOptions options, UserChange change, String done) {
-        return change.carryOut(spec, options, done);
+        return change.execute(spec, options, done);
     }
 }

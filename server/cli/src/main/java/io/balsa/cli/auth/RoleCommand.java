@@ -69,13 +69,13 @@ public final class RoleCommand {
     @Command(name = "add", description = "Adds a role without permissions.")
     int add(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.addRole(role);
-        return change.carryOut(spec, options, "role %s added".formatted(role));
+        return change.execute(spec, options, "role %s added".formatted(role));
     }
 
     @Command(name = "delete", description = "Deletes a role and revokes it from all users.")
     int delete(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.deleteRole(role);
-        return change.carryOut(spec, options, "role %s deleted".formatted(role));
+        return change.execute(spec, options, "role %s deleted".formatted(role));
     }
 
     @Command(
@@ -93,7 +93,7 @@ public final class RoleCommand {
         var range = what.range();
         var type = type(access);
         UserChange change = users -> users.grant(role, type, range);
-        return change.carryOut(spec, options, "%s may %s %s".formatted(role, access, text(range)));
+        return change.execute(spec, options, "%s may %s %s".formatted(role, access, text(range)));
     }
 
     private static Permission.Type type(String access) {
@@ -112,7 +112,7 @@ public final class RoleCommand {
         var role = what.role;
         var range = what.range();
         UserChange change = users -> users.revoke(role, range);
-        return change.carryOut(
+        return change.execute(
                 spec, options, "revoked the permission of %s for %s".formatted(role, text(range)));
     }
 
@@ -153,6 +153,6 @@ public final class RoleCommand {
     }
 
     private static String text(ByteString key) {
-        return Terminal.harmless(key.toStringUtf8());
+        return Terminal.sanitize(key.toStringUtf8());
     }
 }

@@ -14,10 +14,10 @@ interface UserChange {
     CompletableFuture<Void> begin(AsyncUsers users);
 
     /// Executes the change and prints a confirmation.
-    default int carryOut(CommandSpec spec, ClientCommandOptions options, String done) {
+    default int execute(CommandSpec spec, ClientCommandOptions options, String done) {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            group.users("changing", this::begin);
+        try (var client = options.openClient(command.getErr())) {
+            client.users("changing", this::begin);
             command.getOut().println(done);
             command.getOut().flush();
             return ExitCode.OK;

@@ -43,7 +43,7 @@ public final class UserCommand {
                 isWithoutPassword
                         ? users -> users.addWithoutPassword(name)
                         : with(login(name), AsyncUsers::add);
-        return change.carryOut(spec, options, "user %s added".formatted(name.split(":", 2)[0]));
+        return change.execute(spec, options, "user %s added".formatted(name.split(":", 2)[0]));
     }
 
     private interface PasswordChange {
@@ -68,7 +68,7 @@ public final class UserCommand {
     @Command(name = "delete", description = "Deletes a user.")
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.delete(name);
-        return change.carryOut(spec, options, "user %s deleted".formatted(name));
+        return change.execute(spec, options, "user %s deleted".formatted(name));
     }
 
     @Command(name = "passwd", description = "Changes the password of a user.")
@@ -77,7 +77,7 @@ public final class UserCommand {
             @Mixin ClientCommandOptions options) {
         var user = login(name);
         return with(user, AsyncUsers::changePassword)
-                .carryOut(spec, options, "password of %s changed".formatted(user.user()));
+                .execute(spec, options, "password of %s changed".formatted(user.user()));
     }
 
     @Command(
@@ -88,7 +88,7 @@ public final class UserCommand {
             @Parameters(paramLabel = "ROLE") String role,
             @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.grantRole(name, role);
-        return change.carryOut(spec, options, "user %s was granted role %s".formatted(name, role));
+        return change.execute(spec, options, "user %s was granted role %s".formatted(name, role));
     }
 
     @Command(name = "revoke-role", description = "Revokes a role from a user.")
@@ -97,8 +97,7 @@ public final class UserCommand {
             @Parameters(paramLabel = "ROLE") String role,
             @Mixin ClientCommandOptions options) {
         UserChange change = users -> users.revokeRole(name, role);
-        return change.carryOut(
-                spec, options, "user %s no longer has role %s".formatted(name, role));
+        return change.execute(spec, options, "user %s no longer has role %s".formatted(name, role));
     }
 
     @Command(name = "get", description = "Lists the roles of a user, one per line.")
@@ -115,10 +114,10 @@ public final class UserCommand {
     static int show(
             CommandSpec spec,
             ClientCommandOptions options,
-            Function<AsyncUsers, CompletableFuture<List<String>>> question) {
+            Function<AsyncUsers, CompletableFuture<List<String>>> request) {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            group.users("reading", question).forEach(command.getOut()::println);
+        try (var client = options.openClient(command.getErr())) {
+            client.users("reading", request).forEach(command.getOut()::println);
             command.getOut().flush();
             return ExitCode.OK;
         }

@@ -95,7 +95,7 @@ public final class BenchCommand implements Callable<Integer> {
             out().print(result.text(plan));
         }
         out().flush();
-        return result.answers() > 0 ? ExitCode.OK : ExitCode.FAILED;
+        return result.responses() > 0 ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private int compare(List<Target> targets) throws InterruptedException {
@@ -166,7 +166,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private ProgressPrinter progress() {
         var style =
-                Terminal.isThere()
+                Terminal.isInteractive()
                         ? ProgressPrinter.Style.ONE_LINE
                         : progress ? ProgressPrinter.Style.LINES : ProgressPrinter.Style.NONE;
         return new ProgressPrinter(spec.commandLine().getErr(), style);

@@ -33,7 +33,7 @@ record BenchPlan(
                         Math.max(clients, load.clients),
                         load.connections,
                         load.threads,
-                        load.patience);
+                        load.timeout);
         return new BenchPlan(workload, fill, more, length, security);
     }
 
@@ -67,7 +67,7 @@ record BenchPlan(
     /// @param connections number of connections that they share
     /// @param threads number of event loops in the load generator
     /// @param timeout time after which a request counts as failed
-    record Load(int clients, int connections, int threads, Duration patience) {}
+    record Load(int clients, int connections, int threads, Duration timeout) {}
 
     /// How long to measure.
     ///

@@ -31,10 +31,10 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
     ///
     /// @param responses responses received in that period
     /// @param cpuNanos CPU time of the whole generator process
-    record Pace(long answers, long elapsedNanos, long cpuNanos) {}
+    record Pace(long responses, long elapsedNanos, long cpuNanos) {}
 
     /// The number of successful requests.
-    long answers() {
+    long responses() {
         return latencyNanos.getTotalCount();
     }
 
@@ -43,7 +43,7 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
     }
 
     double perSecond() {
-        return pace.answers * (double) SECONDS.toNanos(1) / pace.elapsedNanos;
+        return pace.responses * (double) SECONDS.toNanos(1) / pace.elapsedNanos;
     }
 
     /// How many cores the generator kept busy.
@@ -65,7 +65,7 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
         var json = Json.object();
         json.put("target", target);
         json.put("elapsed_seconds", rounded(pace.elapsedNanos() / 1e9));
-        json.put("requests", answers());
+        json.put("requests", responses());
         json.put("throughput_per_second", rounded(perSecond()));
         var latency = json.putObject("latency_ms");
         for (var percentile : PERCENTILES) {
@@ -87,7 +87,7 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
                         + String.format(
                                 Locale.ROOT,
                                 "  (%,d requests in %.1f s)",
-                                pace.answers(),
+                                pace.responses(),
                                 pace.elapsedNanos() / 1e9));
         lines.add(
                 String.format(Locale.ROOT, "latency     p50 %.2f ms", millis(50))
@@ -121,7 +121,7 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
     }
 
     private double cpuMicros() {
-        return pace.cpuNanos() / 1e3 / Math.max(1, pace.answers());
+        return pace.cpuNanos() / 1e3 / Math.max(1, pace.responses());
     }
 
     private boolean isBusy(BenchPlan plan) {

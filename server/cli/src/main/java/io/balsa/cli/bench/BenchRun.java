@@ -34,7 +34,7 @@ final class BenchRun {
             if (plan.fill() != null) {
                 var keys = plan.fill().space().keys();
                 requireSuccess(
-                        phase("fill", plan.fill(), connections).untilAnswered(keys), "filling");
+                        phase("fill", plan.fill(), connections).untilCompleted(keys), "filling");
             }
             if (plan.length().warmup().isPositive()) {
                 requireSuccess(
@@ -54,7 +54,7 @@ final class BenchRun {
     }
 
     private void requireSuccess(BenchResult result, String doing) {
-        if (result.answers() == 0 && !result.failures().isEmpty()) {
+        if (result.responses() == 0 && !result.failures().isEmpty()) {
             throw CommandLineFailure.unreachable(
                     ("%s failed: no request to %s at %s succeeded (%s). Are the"
                                     + " members running?")
@@ -85,7 +85,7 @@ final class BenchRun {
             this.connections = connections;
         }
 
-        BenchResult untilAnswered(long requests) throws InterruptedException {
+        BenchResult untilCompleted(long requests) throws InterruptedException {
             return forAtMost(Long.MAX_VALUE / 2, requests);
         }
 
@@ -103,12 +103,12 @@ final class BenchRun {
             meter.lap();
             var elapsed = System.nanoTime() - start;
             var cpu = SYSTEM.getProcessCpuTime() - cpuStart;
-            var answersInTime = meter.total().getTotalCount();
+            var responsesInTime = meter.total().getTotalCount();
             drain(loop);
             meter.lap();
             return new BenchResult(
                     target.name(),
-                    new BenchResult.Pace(answersInTime, elapsed, cpu),
+                    new BenchResult.Pace(responsesInTime, elapsed, cpu),
                     meter.total(),
                     meter.failures());
         }
@@ -118,7 +118,7 @@ final class BenchRun {
             var lapStart = start;
             while (!loop.awaitEnd(Math.min(LAP_NANOS, start + nanosMax - System.nanoTime()))) {
                 var now = System.nanoTime();
-                loop.cutOff(load.patience().toNanos());
+                loop.cancelOverdue(load.timeout().toNanos());
                 var lap = meter.lap();
                 progress.show(target.name() + " " + name, now - start, now - lapStart, lap, meter);
                 lapStart = now;
@@ -130,7 +130,7 @@ final class BenchRun {
 
         private void drain(ClosedLoop<Q, A> loop) throws InterruptedException {
             while (!loop.awaitEnd(LAP_NANOS / 10)) {
-                loop.cutOff(load.patience().toNanos());
+                loop.cancelOverdue(load.timeout().toNanos());
             }
         }
     }

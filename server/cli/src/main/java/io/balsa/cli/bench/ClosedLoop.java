@@ -62,15 +62,15 @@ final class ClosedLoop<Q, A> {
 
     /// Cancels requests that have been in flight for longer than this. Call it regularly: a timer
     /// for each request would cost more than the request.
-    void cutOff(long patienceNanos) {
-        clients.forEach(client -> client.cutOff(patienceNanos));
+    void cancelOverdue(long timeoutNanos) {
+        clients.forEach(client -> client.cancelOverdue(timeoutNanos));
     }
 
     private final class Client extends ClientCall.Listener<A> {
         private long turn;
         private long sentNanos;
         private volatile @Nullable ClientCall<Q, A> call;
-        private volatile boolean cutOff;
+        private volatile boolean isTimedOut;
 
         Client(int number) {
             turn = number;
@@ -86,7 +86,7 @@ final class ClosedLoop<Q, A> {
             var next =
                     connections.connection(turn++).newCall(workload.method(), CallOptions.DEFAULT);
             sentNanos = System.nanoTime();
-            cutOff = false;
+            isTimedOut = false;
             call = next;
             next.start(this, new Metadata());
             next.request(2); // One response, plus one to detect an unexpected second.
@@ -97,22 +97,24 @@ final class ClosedLoop<Q, A> {
         @Override
         public void onClose(Status status, Metadata trailers) {
             if (status.isOk()) {
-                meter.answered(System.nanoTime() - sentNanos);
+                meter.succeeded(System.nanoTime() - sentNanos);
                 next();
             } else {
                 meter.failed(
-                        cutOff ? Status.DEADLINE_EXCEEDED.withDescription("timed out") : status);
+                        isTimedOut
+                                ? Status.DEADLINE_EXCEEDED.withDescription("timed out")
+                                : status);
                 var _ = connections.loops().schedule(this::next, REST_MILLIS, MILLISECONDS);
             }
         }
 
         /// Reads the call before its send time, so at worst it cancels a finished call, which is a
         /// no-op.
-        void cutOff(long patienceNanos) {
-            var late = call;
-            if (late != null && System.nanoTime() - sentNanos > patienceNanos) {
-                cutOff = true;
-                late.cancel("timed out", null);
+        void cancelOverdue(long timeoutNanos) {
+            var current = call;
+            if (current != null && System.nanoTime() - sentNanos > timeoutNanos) {
+                isTimedOut = true;
+                current.cancel("timed out", null);
             }
         }
     }

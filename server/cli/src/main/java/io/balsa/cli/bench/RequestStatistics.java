@@ -33,12 +33,12 @@ final class RequestStatistics {
         }
     }
 
-    void answered(long nanos) {
+    void succeeded(long nanos) {
         latencyNanos.recordValue(Math.clamp(nanos, 0, LATENCY_NANOS_MAX));
     }
 
     void failed(Status status) {
-        failures.merge(status.getCode().name(), new Failed(1, words(status)), Failed::once);
+        failures.merge(status.getCode().name(), new Failed(1, describe(status)), Failed::once);
     }
 
     /// The latencies since the last lap. Call it and [#total] from a single thread.
@@ -59,7 +59,7 @@ final class RequestStatistics {
     }
 
     /// If a connection fails, the cause says why.
-    private static String words(Status status) {
+    private static String describe(Status status) {
         var cause = status.getCause();
         return requireNonNullElse(
                 cause == null ? status.getDescription() : cause.getMessage(), "no details");

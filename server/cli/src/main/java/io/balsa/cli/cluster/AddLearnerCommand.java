@@ -37,7 +37,7 @@ public final class AddLearnerCommand implements Callable<Integer> {
     private boolean isPromoted;
 
     @Option(names = "--no-wait", description = "Do not wait for it to catch up.")
-    private boolean isLeftAlone;
+    private boolean isNoWait;
 
     @Option(
             names = "--catch-up-timeout",
@@ -45,23 +45,23 @@ public final class AddLearnerCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             paramLabel = "DURATION",
             description = "How long to wait for it to catch up (default: ${DEFAULT-VALUE}).")
-    private Duration within = Duration.ZERO;
+    private Duration catchUpTimeout = Duration.ZERO;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var request =
                     AddLearnerRequest.newBuilder()
                             .setMember(member)
                             .setAutoPromote(isPromoted)
                             .build();
-            var membership = group.admin("adding", admin -> admin.addLearner(request));
-            if (!isLeftAlone) {
-                var catchUp = new LearnerCatchUpWait(group, member.getId(), isPromoted);
-                membership = catchUp.await(within);
+            var membership = client.admin("adding", admin -> admin.addLearner(request));
+            if (!isNoWait) {
+                var catchUp = new LearnerCatchUpWait(client, member.getId(), isPromoted);
+                membership = catchUp.await(catchUpTimeout);
             }
             command.getOut()
                     .print(

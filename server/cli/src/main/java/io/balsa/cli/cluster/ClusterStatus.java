@@ -24,42 +24,44 @@ record ClusterStatus(List<Report> reports) {
 
         record Known(Endpoint endpoint, MemberStatus status) implements Report {}
 
-        record Silent(Endpoint endpoint, String reason) implements Report {}
+        record Unreachable(Endpoint endpoint, String reason) implements Report {}
     }
 
     /// Never fails: a member that times out is reported as unreachable.
-    static CompletableFuture<ClusterStatus> of(CommandLineClient group, Duration time) {
-        var admin = group.admin().withTimeout(time);
-        var asked =
-                group.endpoints().stream()
+    static CompletableFuture<ClusterStatus> of(CommandLineClient client, Duration time) {
+        var admin = client.admin().withTimeout(time);
+        var pending =
+                client.endpoints().stream()
                         .map(endpoint -> report(endpoint, admin.status(endpoint)))
                         .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
                 .thenApply(_ ->
-                        new ClusterStatus(asked.stream().map(CompletableFuture::join).toList()));
+                        new ClusterStatus(pending.stream().map(CompletableFuture::join).toList()));
     }
 
     private static CompletableFuture<Report> report(
-            Endpoint endpoint, CompletableFuture<MemberStatus> answer) {
-        return answer.<Report>thenApply(status -> new Report.Known(endpoint, status))
+            Endpoint endpoint, CompletableFuture<MemberStatus> response) {
+        return response.<Report>thenApply(status -> new Report.Known(endpoint, status))
                 .exceptionally(thrown ->
-                        new Report.Silent(endpoint, CommandLineClient.reason(endpoint, thrown)));
+                        new Report.Unreachable(
+                                endpoint, CommandLineClient.reason(endpoint, thrown)));
     }
 
     /// Describes each member's view of the leader.
-    String words() {
-        return reports.stream().map(ClusterStatus::words).collect(Collectors.joining("; "));
+    String describe() {
+        return reports.stream().map(ClusterStatus::describe).collect(Collectors.joining("; "));
     }
 
     /// Describes one member's view of the leader.
-    static String words(Report report) {
+    static String describe(Report report) {
         return switch (report) {
-            case Report.Silent(var endpoint, var reason) -> "%s: %s".formatted(endpoint, reason);
+            case Report.Unreachable(var endpoint, var reason) ->
+                    "%s: %s".formatted(endpoint, reason);
             case Report.Known(var endpoint, var status) ->
                     status.hasLeader()
                             ? "%s reports member %d as the leader"
                                     .formatted(endpoint, status.getLeader().getId())
-                            : CommandLineClient.isOutside(status)
+                            : CommandLineClient.isNonMember(status)
                                     ? "%s does not belong to a cluster".formatted(endpoint)
                                     : "%s has no leader".formatted(endpoint);
         };

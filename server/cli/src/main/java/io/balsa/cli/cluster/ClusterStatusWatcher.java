@@ -27,26 +27,26 @@ final class ClusterStatusWatcher {
     private static final long PROGRESS_NANOS = MILLISECONDS.toNanos(250);
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, SECONDS);
 
-    private final CommandLineClient group;
+    private final CommandLineClient client;
     private final OutputFormat output;
     private final PrintWriter out;
 
     /// The latest status of each member that is not shown yet, and the last one shown.
-    private final Map<Endpoint, Report> news = new LinkedHashMap<>();
+    private final Map<Endpoint, Report> pending = new LinkedHashMap<>();
 
     private final Map<Endpoint, Shown> shown = new HashMap<>();
 
     private record Shown(Report report, long nanos) {}
 
-    ClusterStatusWatcher(CommandLineClient group, OutputFormat output, PrintWriter out) {
-        this.group = group;
+    ClusterStatusWatcher(CommandLineClient client, OutputFormat output, PrintWriter out) {
+        this.group = client;
         this.output = output;
         this.out = out;
     }
 
     /// Prints this many lines, or fewer if the output is closed.
     void show(long lines) throws InterruptedException {
-        group.endpoints().forEach(this::follow);
+        client.endpoints().forEach(this::follow);
         for (var left = lines; left > 0 && !out.checkError(); left--) {
             out.print(line(next()));
         }
@@ -55,24 +55,24 @@ final class ClusterStatusWatcher {
 
     private void follow(Endpoint endpoint) {
         var watch =
-                group.admin().watch(endpoint, status -> tell(new Report.Known(endpoint, status)));
+                client.admin().watch(endpoint, status -> offer(new Report.Known(endpoint, status)));
         var _ =
                 watch.end()
                         .exceptionally(thrown -> {
-                            tell(
-                                    new Report.Silent(
+                            offer(
+                                    new Report.Unreachable(
                                             endpoint, CommandLineClient.reason(endpoint, thrown)));
                             LATER.execute(() -> follow(endpoint));
                             return null;
                         });
     }
 
-    private synchronized void tell(Report report) {
+    private synchronized void offer(Report report) {
         var last = shown.get(report.endpoint());
         if (last != null && isSame(last.report(), report)) {
-            news.remove(report.endpoint());
+            pending.remove(report.endpoint());
         } else {
-            news.put(report.endpoint(), report);
+            pending.put(report.endpoint(), report);
             notifyAll();
         }
     }
@@ -81,14 +81,14 @@ final class ClusterStatusWatcher {
     private synchronized Report next() throws InterruptedException {
         while (true) {
             var now = System.nanoTime();
-            for (var report : news.values()) {
+            for (var report : pending.values()) {
                 if (isDue(report, now)) {
-                    news.remove(report.endpoint());
+                    pending.remove(report.endpoint());
                     shown.put(report.endpoint(), new Shown(report, now));
                     return report;
                 }
             }
-            if (news.isEmpty()) {
+            if (pending.isEmpty()) {
                 wait();
             } else {
                 MILLISECONDS.timedWait(this, 10);
@@ -117,8 +117,8 @@ final class ClusterStatusWatcher {
 
     private static boolean isSame(Report one, Report other) {
         return switch (one) {
-            case Report.Silent(_, var reason) ->
-                    other instanceof Report.Silent(_, var again) && reason.equals(again);
+            case Report.Unreachable(_, var reason) ->
+                    other instanceof Report.Unreachable(_, var again) && reason.equals(again);
             case Report.Known(_, var before) ->
                     other instanceof Report.Known(_, var after)
                             && isOnlyProgress(before, after)
@@ -150,7 +150,7 @@ final class ClusterStatusWatcher {
                             MembershipFormatter.list(
                                     MembershipFormatter.voters(status.getMembership())),
                             learners(status));
-            case Report.Silent(var endpoint, var reason) ->
+            case Report.Unreachable(var endpoint, var reason) ->
                     String.format(Locale.ROOT, "%s  %-21s  %s%n", time, endpoint, reason);
         };
     }
@@ -178,7 +178,7 @@ final class ClusterStatusWatcher {
                 MembershipFormatter.learners(status.getMembership())
                         .forEach(json.putArray("learners")::add);
             }
-            case Report.Silent(_, var reason) -> json.put("unreachable", reason);
+            case Report.Unreachable(_, var reason) -> json.put("unreachable", reason);
         }
         return json + "\n";
     }

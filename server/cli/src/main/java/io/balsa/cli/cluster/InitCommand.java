@@ -46,12 +46,12 @@ public final class InitCommand implements Callable<Integer> {
                             + " --endpoints");
         }
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            group.awaitAnyone();
+        try (var client = options.openClient(command.getErr())) {
+            client.awaitAnyMember();
             var membership =
-                    group.ask(
+                    client.await(
                             () -> ProgressBar.Step.of("bootstrapping the cluster"),
-                            group.admin().init(endpoints.getFirst(), members));
+                            client.admin().init(endpoints.getFirst(), members));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

@@ -18,11 +18,11 @@ import java.util.concurrent.Executor;
 /// leader had when the wait began; and, if it is to be promoted, until it is a voter.
 final class LearnerCatchUpWait {
     private static final long PERIOD_MILLIS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(PERIOD_MILLIS, MILLISECONDS);
 
-    private final CommandLineClient group;
+    private final CommandLineClient client;
     private final long id;
     private final boolean isToVote;
     private final long startNanos = System.nanoTime();
@@ -31,8 +31,8 @@ final class LearnerCatchUpWait {
     private volatile ProgressBar.Step step = ProgressBar.Step.of("waiting for the member");
     private volatile String situation = "no leader was found";
 
-    LearnerCatchUpWait(CommandLineClient group, long id, boolean isToVote) {
-        this.group = group;
+    LearnerCatchUpWait(CommandLineClient client, long id, boolean isToVote) {
+        this.group = client;
         this.id = id;
         this.isToVote = isToVote;
     }
@@ -40,14 +40,14 @@ final class LearnerCatchUpWait {
     /// The membership after the wait.
     ///
     /// @throws CommandLineFailure if it takes too long; the message shows the progress
-    Membership await(Duration within) {
-        look(within);
-        return group.ask(() -> step, end);
+    Membership await(Duration catchUpTimeout) {
+        poll(catchUpTimeout);
+        return client.await(() -> step, end);
     }
 
-    private void look(Duration within) {
+    private void poll(Duration catchUpTimeout) {
         var _ =
-                ClusterStatus.of(group, PATIENCE)
+                ClusterStatus.of(client, TIMEOUT)
                         .whenComplete((clusterStatus, thrown) -> {
                             if (thrown != null) {
                                 end.completeExceptionally(thrown);
@@ -57,10 +57,10 @@ final class LearnerCatchUpWait {
                             if (end.isDone()) {
                                 return;
                             }
-                            if (System.nanoTime() - startNanos > within.toNanos()) {
-                                end.completeExceptionally(late(within));
+                            if (System.nanoTime() - startNanos > catchUpTimeout.toNanos()) {
+                                end.completeExceptionally(timedOut(catchUpTimeout));
                             } else {
-                                LATER.execute(() -> look(within));
+                                LATER.execute(() -> poll(catchUpTimeout));
                             }
                         });
     }
@@ -76,7 +76,7 @@ final class LearnerCatchUpWait {
                                 onFollower(member);
                                 var hasAll =
                                         clusterStatus.isLeader(id)
-                                                || (isHeard(member.getFollower())
+                                                || (hasContact(member.getFollower())
                                                         && member.getFollower().getMatchedIndex()
                                                                 >= goal);
                                 if (hasAll && (member.getVoter() || !isToVote)) {
@@ -87,7 +87,7 @@ final class LearnerCatchUpWait {
     }
 
     /// Whether the follower has responded to a message sent after the wait began.
-    private boolean isHeard(Follower follower) {
+    private boolean hasContact(Follower follower) {
         var waited = NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         return follower.hasLastContactMsAgo() && follower.getLastContactMsAgo() < waited;
     }
@@ -101,17 +101,17 @@ final class LearnerCatchUpWait {
                         : "member %d is catching up".formatted(id);
         step = ProgressBar.Step.of(text, matched, goal);
         situation =
-                isHeard(follower)
+                hasContact(follower)
                         ? "it has %d of %d entries".formatted(matched, goal)
                         : "it is not responding: is it running and listening on %s?"
                                 .formatted(member.getAddress().getPeerAddress());
     }
 
-    private CommandLineFailure late(Duration within) {
-        return CommandLineFailure.notNow(
+    private CommandLineFailure timedOut(Duration catchUpTimeout) {
+        return CommandLineFailure.unavailable(
                         ("member %d is in the cluster, but has not caught up within %d s:" + " %s")
-                                .formatted(id, within.toSeconds(), situation))
-                .remedy(
+                                .formatted(id, catchUpTimeout.toSeconds(), situation))
+                .hint(
                         """
                         It keeps catching up in the background. If it makes no progress, check its
                         log and its settings cluster.join and cluster.peers.

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Checks that a membership change is safe before requesting it.
 final class MembershipChangeChecks {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
 
@@ -26,23 +26,23 @@ final class MembershipChangeChecks {
     /// contact with its followers yet, so this also waits briefly for that.
     ///
     /// @throws CommandLineFailure if no leader is found in time
-    static ClusterStatus look(CommandLineClient group, Duration time) {
-        return look(group, time, 0);
+    static ClusterStatus poll(CommandLineClient client, Duration time) {
+        return poll(client, time, 0);
     }
 
     /// Waits for a leader of this term or a later one.
-    static ClusterStatus look(CommandLineClient group, Duration time, long term) {
-        group.awaitGroup();
+    static ClusterStatus poll(CommandLineClient client, Duration time, long term) {
+        client.awaitCluster();
         var start = System.nanoTime();
         while (true) {
             var clusterStatus =
-                    group.ask(
+                    client.await(
                             () -> ProgressBar.Step.of("looking for the leader"),
-                            ClusterStatus.of(group, PATIENCE));
+                            ClusterStatus.of(client, TIMEOUT));
             var waited = Duration.ofNanos(System.nanoTime() - start);
             if (clusterStatus.statuses().stream()
                     .anyMatch(status -> status.hasLeader() && status.getTerm() >= term)) {
-                if (hasHeardOfAll(clusterStatus) || waited.compareTo(PATIENCE) > 0) {
+                if (hasContactWithAll(clusterStatus) || waited.compareTo(TIMEOUT) > 0) {
                     return clusterStatus;
                 }
             } else if (waited.compareTo(time) > 0) {
@@ -52,7 +52,7 @@ final class MembershipChangeChecks {
         }
     }
 
-    private static boolean hasHeardOfAll(ClusterStatus clusterStatus) {
+    private static boolean hasContactWithAll(ClusterStatus clusterStatus) {
         return members(clusterStatus).stream()
                 .allMatch(member ->
                         clusterStatus.isLeader(member.getAddress().getId())
@@ -76,7 +76,7 @@ final class MembershipChangeChecks {
                                 ("the leader has had no recent contact with member %d, so it"
                                                 + " cannot catch up.")
                                         .formatted(id))
-                        .remedy("Start it, and check that it responds in 'balsa cluster status'.");
+                        .hint("Start it, and check that it responds in 'balsa cluster status'.");
             }
         }
     }
@@ -94,7 +94,7 @@ final class MembershipChangeChecks {
                             ("of the %d voters that would remain, only %d can be reached: not"
                                             + " a quorum.")
                                     .formatted(left.size(), up))
-                    .remedy("Restart the others first, or use --force.");
+                    .hint("Restart the others first, or use --force.");
         }
     }
 
@@ -104,20 +104,20 @@ final class MembershipChangeChecks {
             throw CommandLineFailure.failed(
                             "member %d is a learner, and only a voter can become leader."
                                     .formatted(id))
-                    .remedy("Promote it with 'balsa cluster promote %d'.".formatted(id));
+                    .hint("Promote it with 'balsa cluster promote %d'.".formatted(id));
         }
         if (target.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
             throw CommandLineFailure.failed(
                             ("the leader has had no recent contact with member %d, so it"
                                             + " cannot become leader.")
                                     .formatted(id))
-                    .remedy("Check the members with 'balsa cluster status'.");
+                    .hint("Check the members with 'balsa cluster status'.");
         }
     }
 
     private static CommandLineFailure noLeader(ClusterStatus clusterStatus) {
-        return CommandLineFailure.notNow("no leader: " + clusterStatus.words())
-                .remedy(
+        return CommandLineFailure.unavailable("no leader: " + clusterStatus.describe())
+                .hint(
                         """
                         A majority of the voters must be up and able to reach each other.
                         Check the members with 'balsa cluster status'.\

@@ -59,23 +59,23 @@ final class MembershipFormatter {
             var seen = member.hasFollower();
             table.row(
                     Long.toString(id),
-                    part(member),
+                    type(member),
                     member.getAddress().getPeerAddress(),
                     seen ? Long.toString(member.getFollower().getMatchedIndex()) : "-",
-                    seen ? heard(member.getFollower()) : "-",
+                    seen ? lastContact(member.getFollower()) : "-",
                     seen ? phase(member.getFollower()) : id == leader ? "leader" : "-");
         }
         return table.text();
     }
 
-    private static String part(Member member) {
+    private static String type(Member member) {
         if (member.getVoter()) {
             return member.getLearner() ? "voter, leaving" : "voter";
         }
         return member.getPromotable() ? "learner, promotable" : "learner";
     }
 
-    private static String heard(Follower follower) {
+    private static String lastContact(Follower follower) {
         if (!follower.hasLastContactMsAgo()) {
             return "never";
         }

@@ -36,7 +36,7 @@ public final class MoveCommand implements Callable<Integer> {
     private List<MemberAddress> members = List.of();
 
     @Option(names = "--no-wait", description = "Do not wait for them to respond.")
-    private boolean isLeftAlone;
+    private boolean isNoWait;
 
     @Option(
             names = "--catch-up-timeout",
@@ -44,19 +44,21 @@ public final class MoveCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             paramLabel = "DURATION",
             description = "How long to wait for each member (default: ${DEFAULT-VALUE}).")
-    private Duration within = Duration.ZERO;
+    private Duration catchUpTimeout = Duration.ZERO;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var request = MoveRequest.newBuilder().addAllMembers(members).build();
-            var membership = group.admin("moving", admin -> admin.move(request));
-            if (!isLeftAlone) {
+            var membership = client.admin("moving", admin -> admin.move(request));
+            if (!isNoWait) {
                 for (var member : members) {
-                    membership = new LearnerCatchUpWait(group, member.getId(), false).await(within);
+                    membership =
+                            new LearnerCatchUpWait(client, member.getId(), false)
+                                    .await(catchUpTimeout);
                 }
             }
             command.getOut()

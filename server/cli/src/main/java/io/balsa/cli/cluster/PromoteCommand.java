@@ -27,11 +27,11 @@ public final class PromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             MembershipChangeChecks.promotion(
-                    MembershipChangeChecks.look(group, options.timeout()), learners);
+                    MembershipChangeChecks.poll(client, options.timeout()), learners);
             var request = PromoteRequest.newBuilder().addAllLearners(learners).build();
-            var membership = group.admin("promoting", admin -> admin.promote(request));
+            var membership = client.admin("promoting", admin -> admin.promote(request));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

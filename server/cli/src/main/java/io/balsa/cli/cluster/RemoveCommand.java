@@ -39,13 +39,13 @@ public final class RemoveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             if (!isForced) {
                 MembershipChangeChecks.removal(
-                        MembershipChangeChecks.look(group, options.timeout()), members);
+                        MembershipChangeChecks.poll(client, options.timeout()), members);
             }
             var request = RemoveRequest.newBuilder().addAllMembers(members).build();
-            var membership = group.admin("removing", admin -> admin.remove(request));
+            var membership = client.admin("removing", admin -> admin.remove(request));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

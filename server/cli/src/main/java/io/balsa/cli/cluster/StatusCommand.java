@@ -32,7 +32,7 @@ import java.util.concurrent.Callable;
         })
 public final class StatusCommand implements Callable<Integer> {
     /// The maximum timeout for a member that is down.
-    private static final Duration PATIENCE_MAX = Duration.ofSeconds(2);
+    private static final Duration STATUS_TIMEOUT_MAX = Duration.ofSeconds(2);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -41,13 +41,16 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var time = options.timeout();
             var clusterStatus =
-                    group.ask(
+                    client.await(
                             () -> ProgressBar.Step.of("querying all members"),
                             ClusterStatus.of(
-                                    group, time.compareTo(PATIENCE_MAX) < 0 ? time : PATIENCE_MAX));
+                                    client,
+                                    time.compareTo(STATUS_TIMEOUT_MAX) < 0
+                                            ? time
+                                            : STATUS_TIMEOUT_MAX));
             command.getOut()
                     .print(
                             switch (options.output(OutputFormat.TABLE)) {
@@ -55,7 +58,7 @@ public final class StatusCommand implements Callable<Integer> {
                                 case JSON -> Json.text(json(clusterStatus)) + "\n";
                             });
             command.getOut().flush();
-            complain(clusterStatus);
+            requireHealthy(clusterStatus);
             return ExitCode.OK;
         }
     }
@@ -75,7 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
         for (var report : clusterStatus.reports()) {
             switch (report) {
                 case Report.Known(var endpoint, var status) -> table.row(row(endpoint, status));
-                case Report.Silent(var endpoint, var reason) ->
+                case Report.Unreachable(var endpoint, var reason) ->
                         table.row(endpoint.toString(), "-", reason, "-", "-", "-", "-", "-", "-");
             }
         }
@@ -134,30 +137,28 @@ public final class StatusCommand implements Callable<Integer> {
                             .put("version", status.getVersion());
                     member.set("membership", MembershipFormatter.json(status.getMembership()));
                 }
-                case Report.Silent(_, var reason) -> member.put("unreachable", reason);
+                case Report.Unreachable(_, var reason) -> member.put("unreachable", reason);
             }
         }
         return all;
     }
 
     /// @throws CommandLineFailure unless all members respond and one is the leader
-    private static void complain(ClusterStatus clusterStatus) {
+    private static void requireHealthy(ClusterStatus clusterStatus) {
         if (clusterStatus.statuses().isEmpty()) {
-            throw FailureAdvice.nobody(
-                    clusterStatus.reports().stream().map(ClusterStatus::words).toList());
+            throw FailureAdvice.noResponse(
+                    clusterStatus.reports().stream().map(ClusterStatus::describe).toList());
         }
         for (var report : clusterStatus.reports()) {
-            if (report instanceof Report.Silent(var endpoint, var reason)) {
+            if (report instanceof Report.Unreachable(var endpoint, var reason)) {
                 throw CommandLineFailure.failed("%s is unreachable: %s".formatted(endpoint, reason))
                         .at(endpoint.toString())
-                        .remedy("Is it running, and is that its client port?");
+                        .hint("Is it running, and is that its client port?");
             }
         }
         if (clusterStatus.leader().isEmpty()) {
-            throw CommandLineFailure.failed("no leader: " + clusterStatus.words())
-                    .remedy(
-                            "A majority of the voters must be up and able to reach each"
-                                    + " other.");
+            throw CommandLineFailure.failed("no leader: " + clusterStatus.describe())
+                    .hint("A majority of the voters must be up and able to reach each" + " other.");
         }
     }
 }

@@ -32,19 +32,19 @@ public final class TransferCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             MembershipChangeChecks.transfer(
-                    MembershipChangeChecks.look(group, options.timeout()), to);
+                    MembershipChangeChecks.poll(client, options.timeout()), to);
             var transfer =
-                    group.admin(
+                    client.admin(
                             "transferring leadership",
                             admin -> to == 0 ? admin.transfer() : admin.transfer(to));
             var leader =
                     transfer.hasLeader()
                             ? transfer.getLeader().getId()
                             : leader(
-                                    MembershipChangeChecks.look(
-                                            group, options.timeout(), transfer.getTerm()));
+                                    MembershipChangeChecks.poll(
+                                            client, options.timeout(), transfer.getTerm()));
             command.getOut().print(text(leader, transfer.getTerm()));
             command.getOut().flush();
             return ExitCode.OK;

@@ -38,9 +38,9 @@ public final class WatchCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("--changes must be at least 1, not " + changes);
         }
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            group.awaitAnyone();
-            new ClusterStatusWatcher(group, options.output(OutputFormat.SIMPLE), command.getOut())
+        try (var client = options.openClient(command.getErr())) {
+            client.awaitAnyMember();
+            new ClusterStatusWatcher(client, options.output(OutputFormat.SIMPLE), command.getOut())
                     .show(changes);
             return ExitCode.OK;
         }

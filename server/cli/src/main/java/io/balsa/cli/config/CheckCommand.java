@@ -74,9 +74,9 @@ public final class CheckCommand implements Callable<Integer> {
 
     private static String table(List<EffectiveSetting> settings) {
         var table = new Table("key", "value", "from");
-        for (var told : settings) {
-            var value = told.value().isEmpty() ? "(none)" : told.value();
-            table.row(told.key(), value, told.place());
+        for (var setting : settings) {
+            var value = setting.value().isEmpty() ? "(none)" : setting.value();
+            table.row(setting.key(), value, setting.place());
         }
         return table.text();
     }
@@ -85,35 +85,35 @@ public final class CheckCommand implements Callable<Integer> {
     private static String toml(List<EffectiveSetting> settings) {
         var text = new StringBuilder();
         settings.stream()
-                .filter(told -> !told.value().isEmpty() && !told.key().contains("["))
-                .forEach(told -> line(text, told.key(), told));
+                .filter(setting -> !setting.value().isEmpty() && !setting.key().contains("["))
+                .forEach(setting -> line(text, setting.key(), setting));
         var table = "";
-        for (var told : settings) {
-            var bracket = told.key().indexOf(']');
+        for (var setting : settings) {
+            var bracket = setting.key().indexOf(']');
             if (bracket < 0) {
                 continue;
             }
-            var own = told.key().substring(0, bracket + 1);
+            var own = setting.key().substring(0, bracket + 1);
             if (!own.equals(table)) {
                 table = own;
                 text.append("\n[[%s]]\n".formatted(own.substring(0, own.indexOf('['))));
             }
-            line(text, told.key().substring(bracket + 2), told);
+            line(text, setting.key().substring(bracket + 2), setting);
         }
         return text.toString();
     }
 
-    private static void line(StringBuilder text, String key, EffectiveSetting told) {
-        text.append("%s = %s # %s\n".formatted(key, told.value(), told.place()));
+    private static void line(StringBuilder text, String key, EffectiveSetting setting) {
+        text.append("%s = %s # %s\n".formatted(key, setting.value(), setting.place()));
     }
 
     private static ArrayNode json(List<EffectiveSetting> settings) {
         var all = Json.array();
-        for (var told : settings) {
+        for (var setting : settings) {
             all.addObject()
-                    .put("key", told.key())
-                    .put("value", told.value())
-                    .put("from", told.place());
+                    .put("key", setting.key())
+                    .put("value", setting.value())
+                    .put("from", setting.place());
         }
         return all;
     }

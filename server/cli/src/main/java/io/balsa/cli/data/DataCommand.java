@@ -50,8 +50,8 @@ public final class DataCommand {
     /// The open directories of a member.
     record Disks(DataDirectory directory, LogDirectories logs, FileDisk snapshots)
             implements AutoCloseable {
-        static Disks open(Path folder) throws IOException {
-            var directory = DataDirectory.openExisting(folder);
+        static Disks open(Path directory) throws IOException {
+            var directory = DataDirectory.openExisting(directory);
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(directory, logs, directory.disk("snapshots"));
         }
@@ -85,9 +85,10 @@ public final class DataCommand {
                 "Reads all of a member's data and reports any corruption.",
                 "Exits with 1 if the data is corrupt."
             })
-    int verify(@Parameters(paramLabel = "DIR", description = "The data directory.") Path folder) {
+    int verify(
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         var out = spec.commandLine().getOut();
-        try (var disks = Disks.open(folder)) {
+        try (var disks = Disks.open(directory)) {
             out.print(
                     switch (disks.kind()) {
                         case SEGMENTED -> segments(disks);
@@ -102,7 +103,7 @@ public final class DataCommand {
                             .during(
                                     () -> read.step("reading log and snapshot"),
                                     () -> verdict(disks, read));
-            if (verdict.damage == null) {
+            if (verdict.corruption == null) {
                 out.println(verdict.snapshot);
                 out.println(
                         verdict.isIncomplete
@@ -115,10 +116,10 @@ public final class DataCommand {
             throw CommandLineFailure.failed(
                     ("corrupt: %s If the cluster has other members, start this one: it"
                                             + " recovers")
-                                    .formatted(verdict.damage)
+                                    .formatted(verdict.corruption)
                             + " the data from them. Otherwise restore a backup.");
         } catch (IOException failure) {
-            throw cannot("read", folder, failure);
+            throw cannot("read", directory, failure);
         }
     }
 
@@ -182,9 +183,9 @@ public final class DataCommand {
     /// @param isIncomplete whether the log is missing or quarantined, and not yet recovered from
     ///   peers
     /// @param corruption null if the member can start with this data
-    private record Verdict(String snapshot, boolean isIncomplete, @Nullable String damage) {
-        static Verdict damaged(String damage) {
-            return new Verdict("", false, damage);
+    private record Verdict(String snapshot, boolean isIncomplete, @Nullable String corruption) {
+        static Verdict corrupt(String corruption) {
+            return new Verdict("", false, corruption);
         }
     }
 
@@ -196,10 +197,10 @@ public final class DataCommand {
                     newest == null ? "no snapshot" : "snapshot up to entry " + newest.last(),
                     stores.log().recovery().ballot().unproven(),
                     null);
-        } catch (CorruptLogException damaged) {
-            return Verdict.damaged(damaged.corruption());
-        } catch (CorruptSnapshotException damaged) {
-            return Verdict.damaged(damaged.corruption());
+        } catch (CorruptLogException corrupt) {
+            return Verdict.corrupt(corrupt.corruption());
+        } catch (CorruptSnapshotException corrupt) {
+            return Verdict.corrupt(corrupt.corruption());
         }
     }
 
@@ -209,9 +210,10 @@ public final class DataCommand {
                 "Then start the member: it recovers the data from its peers.",
                 "If it has no peers, restore a backup instead."
             })
-    int repair(@Parameters(paramLabel = "DIR", description = "The data directory.") Path folder) {
+    int repair(
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         var out = spec.commandLine().getOut();
-        try (var disks = Disks.open(folder);
+        try (var disks = Disks.open(directory);
                 var stores = open(disks, "checking and repairing", true)) {
             if (stores.repairs().isEmpty()) {
                 out.println("The data is intact. Nothing was changed.");
@@ -220,7 +222,7 @@ public final class DataCommand {
             out.flush();
             return ExitCode.OK;
         } catch (IOException failure) {
-            throw cannot("repair", folder, failure);
+            throw cannot("repair", directory, failure);
         }
     }
 
@@ -233,7 +235,7 @@ public final class DataCommand {
             aliases = "inspect",
             description = "Prints the entries of a member's log: index, term and command.")
     int log(
-            @Parameters(paramLabel = "DIR", description = "The data directory.") Path folder,
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(
                             names = "--from",
                             paramLabel = "INDEX",
@@ -249,14 +251,14 @@ public final class DataCommand {
                             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
                             description = "The maximum number of entries.")
                     long limit) {
-        try (var disks = Disks.open(folder);
+        try (var disks = Disks.open(directory);
                 var stores = open(disks, "reading the log", false)) {
             var log = stores.log().recovery().log();
             var first = Math.max(from, log.previous().index() + 1);
             print(stores.log(), first, first - 1 + Math.min(limit, log.lastIndex() - first + 1));
             return ExitCode.OK;
         } catch (IOException failure) {
-            throw cannot("read", folder, failure);
+            throw cannot("read", directory, failure);
         }
     }
 
@@ -291,8 +293,8 @@ public final class DataCommand {
         }
     }
 
-    static CommandLineFailure cannot(String what, Path folder, IOException failure) {
+    static CommandLineFailure cannot(String what, Path directory, IOException failure) {
         return CommandLineFailure.failed(
-                "cannot %s %s: %s".formatted(what, folder, failure.getMessage()), failure);
+                "cannot %s %s: %s".formatted(what, directory, failure.getMessage()), failure);
     }
 }

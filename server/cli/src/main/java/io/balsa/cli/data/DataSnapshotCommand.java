@@ -31,7 +31,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The data directory.")
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The snapshot file to create.")
     private Path file = Path.of("");
@@ -51,7 +51,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
                     .print(command.getOut(), OutputFormat.SIMPLE);
             return ExitCode.OK;
         } catch (IOException failure) {
-            throw DataCommand.cannot("save", folder, failure);
+            throw DataCommand.cannot("save", directory, failure);
         }
     }
 
@@ -66,7 +66,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
     }
 
     private void writeTo(OutputStream out) throws IOException {
-        try (var disks = DataCommand.Disks.open(folder);
+        try (var disks = DataCommand.Disks.open(directory);
                 var stores = disks.stores(false)) {
             if (stores.log().recovery().ballot().unproven() && !allowsIncomplete) {
                 throw new IOException(
@@ -74,7 +74,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
                                 + " repaired, and has not caught up. Use another member's data."
                                 + " If there is none, --allow-incomplete saves what is left");
             }
-            StoppedMemberSnapshot.write(folder, stores, SortSpace.beside(file), out);
+            StoppedMemberSnapshot.write(directory, stores, SortSpace.beside(file), out);
         }
     }
 }

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 
 /// A cluster that runs until it is stopped.
 final class Demo {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-    private static final long LOOK_MILLIS = 250;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final long POLL_MILLIS = 250;
     private static final long START_NANOS_MAX = MINUTES.toNanos(2);
     private static final long STOP_NANOS_MAX = SECONDS.toNanos(10);
 
@@ -39,7 +39,7 @@ final class Demo {
 
     private final List<DemoMember> members;
     private final DemoPrinter printer;
-    private final Habits habits;
+    private final Options settings;
     private final Map<Integer, MemberProcess> processes = new ConcurrentHashMap<>();
     private final StatusChanges statusChanges = new StatusChanges();
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -49,12 +49,12 @@ final class Demo {
 
     /// @param restarts whether to restart members that have died
     /// @param options the options that commands need to reach the members, with a leading space
-    record Habits(boolean restarts, String options) {}
+    record Options(boolean restarts, String options) {}
 
-    Demo(List<DemoMember> members, DemoPrinter printer, Habits habits) {
+    Demo(List<DemoMember> members, DemoPrinter printer, Options settings) {
         this.members = members;
         this.printer = printer;
-        this.habits = habits;
+        this.settings = settings;
     }
 
     /// Returns only if the demo fails. Otherwise Ctrl-C ends the process.
@@ -63,9 +63,9 @@ final class Demo {
     /// @throws CommandLineFailure if the members do not start
     int run(@Nullable Path temporary) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(temporary), "ending"));
-        try (var reader = new StatusPoller(PATIENCE)) {
+        try (var reader = new StatusPoller(TIMEOUT)) {
             for (var member : members) {
-                Files.createDirectories(member.folder());
+                Files.createDirectories(member.directory());
                 Files.writeString(member.configuration(), member.configurationText(members), UTF_8);
                 start(member);
             }
@@ -86,15 +86,15 @@ final class Demo {
     private void watch(StatusPoller reader) throws IOException, InterruptedException {
         var start = System.nanoTime();
         var endpoints = members.stream().map(DemoMember::client).toList();
-        while (!stopping.await(LOOK_MILLIS, MILLISECONDS)) {
+        while (!stopping.await(POLL_MILLIS, MILLISECONDS)) {
             for (var process = ended.poll(); process != null; process = ended.poll()) {
                 onEnd(process);
             }
             var reports = new TreeMap<Integer, Report>();
-            var answers = reader.reports(endpoints);
-            members.forEach(member -> reports.put(member.id(), answers.get(member.id() - 1)));
-            statusChanges.since(reports).forEach(printer::tell);
-            explainOnce(answers);
+            var polled = reader.reports(endpoints);
+            members.forEach(member -> reports.put(member.id(), polled.get(member.id() - 1)));
+            statusChanges.since(reports).forEach(printer::announce);
+            explainOnce(polled);
             if (!isReady && System.nanoTime() - start > START_NANOS_MAX) {
                 throw CommandLineFailure.failed(
                         "the members did not elect a leader within two minutes");
@@ -103,14 +103,14 @@ final class Demo {
         new CountDownLatch(1).await(); // The shutdown hook halts the process.
     }
 
-    private void explainOnce(List<Report> answers) {
-        var isComplete = answers.stream().allMatch(Report.Known.class::isInstance);
+    private void explainOnce(List<Report> polled) {
+        var isComplete = polled.stream().allMatch(Report.Known.class::isInstance);
         if (isReady || !statusChanges.isLed() || !isComplete) {
             return;
         }
         isReady = true;
-        for (var answer : answers) {
-            if (answer instanceof Report.Known(var state) && state.isLeader()) {
+        for (var report : polled) {
+            if (report instanceof Report.Known(var state) && state.isLeader()) {
                 var leader = processes.get((int) state.id());
                 if (leader != null) {
                     printer.explain(instructions(leader));
@@ -147,7 +147,7 @@ final class Demo {
 
         Ctrl-C stops all members.
         """
-                .formatted(habits.options, first, last, all, leader.pid(), leader.member().id());
+                .formatted(settings.options, first, last, all, leader.pid(), leader.member().id());
     }
 
     private void onEnd(MemberProcess process) throws IOException, InterruptedException {
@@ -155,14 +155,14 @@ final class Demo {
             return;
         }
         var member = process.member();
-        printer.tell(
+        printer.announce(
                 "member %d (process %d) has exited: %s"
                         .formatted(member.id(), process.pid(), howItEnded(process)));
         if (!isReady) {
             throw CommandLineFailure.failed("member %d did not start".formatted(member.id()));
         }
-        if (!habits.restarts) {
-            printer.tell("press Enter to restart it");
+        if (!settings.restarts) {
+            printer.announce("press Enter to restart it");
         } else if (!stopping.await(RESTART_MILLIS, MILLISECONDS)) {
             restart(member);
         }
@@ -185,7 +185,7 @@ final class Demo {
                 }
             }
         } catch (IOException failure) {
-            printer.tell("cannot restart it: " + failure.getMessage());
+            printer.announce("cannot restart it: " + failure.getMessage());
         }
     }
 
@@ -200,27 +200,27 @@ final class Demo {
         var process = processes.get(member.id());
         if (stopping.getCount() > 0 && process != null && !process.isAlive()) {
             start(member);
-            printer.tell("member %d is restarting".formatted(member.id()));
+            printer.announce("member %d is restarting".formatted(member.id()));
         }
     }
 
     private void end(@Nullable Path temporary) {
         stopping.countDown();
-        printer.tell("stopping");
+        printer.announce("stopping");
         processes.values().forEach(MemberProcess::stop);
         processes.values().forEach(process -> process.awaitEnd(STOP_NANOS_MAX));
         if (temporary != null) {
             delete(temporary);
         }
-        printer.tell("stopped");
+        printer.announce("stopped");
         if (!hasFailed) {
             Runtime.getRuntime().halt(ExitCode.OK); // Ctrl-C is the normal way to stop the demo.
         }
     }
 
     /// Deletes a temporary directory recursively, on a best-effort basis.
-    private static void delete(Path folder) {
-        try (var all = Files.walk(folder)) {
+    private static void delete(Path directory) {
+        try (var all = Files.walk(directory)) {
             for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);
             }

@@ -70,18 +70,18 @@ public final class DemoCommand implements Callable<Integer> {
         var peers = ports("--peer-ports", peerPorts, PEER_PORTS);
         PortCheck.requireFree(clients, peers);
         var isTemporary = dataDirectory == null;
-        var folder =
+        var directory =
                 dataDirectory == null
                         ? Files.createTempDirectory("balsa-demo-")
                         : Files.createDirectories(dataDirectory).toAbsolutePath();
-        var members = DemoMember.layOut(clients, peers, folder);
-        var isColoured = Terminal.isThere() && System.getenv("NO_COLOR") == null;
+        var members = DemoMember.layOut(clients, peers, directory);
+        var isColoured = Terminal.isInteractive() && System.getenv("NO_COLOR") == null;
         var printer = new DemoPrinter(spec.commandLine().getOut(), isColoured);
-        printer.tell(
+        printer.announce(
                 "starting %d members, data in %s%s"
-                        .formatted(count, folder, isTemporary ? " (removed on exit)" : ""));
-        var demo = new Demo(members, printer, new Demo.Habits(restarts, options(members)));
-        return demo.run(isTemporary ? folder : null);
+                        .formatted(count, directory, isTemporary ? " (removed on exit)" : ""));
+        var demo = new Demo(members, printer, new Demo.Options(restarts, options(members)));
+        return demo.run(isTemporary ? directory : null);
     }
 
     private List<Integer> ports(String option, List<Integer> given, List<Integer> usual) {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /// One member of the demo. It uses loopback only.
 ///
 /// @param directory holds its configuration and data
-record DemoMember(int id, Endpoint client, Endpoint peer, Path folder) {
+record DemoMember(int id, Endpoint client, Endpoint peer, Path directory) {
     static final String HOST = "127.0.0.1";
 
     /// Creates members with these ports and ids starting at 1.
@@ -25,12 +25,12 @@ record DemoMember(int id, Endpoint client, Endpoint peer, Path folder) {
     }
 
     Path configuration() {
-        return folder.resolve("balsa.toml");
+        return directory.resolve("balsa.toml");
     }
 
     /// Its data directory.
     Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     /// The first member bootstraps the cluster, unless it already has data.

@@ -28,7 +28,7 @@ final class DemoPrinter {
     }
 
     /// A message of the demo itself.
-    synchronized void tell(String sentence) {
+    synchronized void announce(String sentence) {
         out.println(isColoured ? "%s==> %s%s".formatted(BOLD, sentence, PLAIN) : "==> " + sentence);
         out.flush();
     }

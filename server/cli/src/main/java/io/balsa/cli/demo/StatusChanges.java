@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /// Compares the members' status with the previous poll, and describes the changes.
 final class StatusChanges {
-    private final Map<Integer, Boolean> answered = new TreeMap<>();
+    private final Map<Integer, Boolean> reachable = new TreeMap<>();
     private @Nullable Leadership leadership;
     private boolean isLed;
 
@@ -21,10 +21,10 @@ final class StatusChanges {
 
     /// @param reports the status by member
     List<String> since(Map<Integer, Report> reports) {
-        var sentences = new ArrayList<String>();
-        reports.forEach((id, report) -> compareAnswers(id, report, sentences));
-        compareLeaders(reports, sentences);
-        return sentences;
+        var messages = new ArrayList<String>();
+        reports.forEach((id, report) -> compareReachability(id, report, messages));
+        compareLeaders(reports, messages);
+        return messages;
     }
 
     /// Whether the latest poll found a leader.
@@ -32,31 +32,31 @@ final class StatusChanges {
         return isLed;
     }
 
-    private void compareAnswers(int id, Report report, List<String> sentences) {
-        var isAnswering = report instanceof Report.Known;
-        var before = answered.get(id);
-        if (before == null && !isAnswering) {
+    private void compareReachability(int id, Report report, List<String> messages) {
+        var isReachable = report instanceof Report.Known;
+        var before = reachable.get(id);
+        if (before == null && !isReachable) {
             return; // Not up yet.
         }
-        answered.put(id, isAnswering);
-        if (before != null && before != isAnswering) {
-            sentences.add(
+        reachable.put(id, isReachable);
+        if (before != null && before != isReachable) {
+            messages.add(
                     report instanceof Report.Unknown(var reason)
                             ? "member %d is unreachable: %s".formatted(id, reason)
                             : "member %d is reachable again".formatted(id));
         }
     }
 
-    private void compareLeaders(Map<Integer, Report> reports, List<String> sentences) {
+    private void compareLeaders(Map<Integer, Report> reports, List<String> messages) {
         var now = leadership(reports);
         if (now != null && !now.equals(leadership)) {
-            sentences.add("member %d is the leader in term %d".formatted(now.member, now.term));
+            messages.add("member %d is the leader in term %d".formatted(now.member, now.term));
             leadership = now;
         } else if (now != null && !isLed) {
-            sentences.add(
+            messages.add(
                     "member %d is still the leader in term %d".formatted(now.member, now.term));
         } else if (now == null && isLed) {
-            sentences.add("there is no leader");
+            messages.add("there is no leader");
         }
         isLed = now != null;
     }

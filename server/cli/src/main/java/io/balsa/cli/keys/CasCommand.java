@@ -2,7 +2,7 @@ package io.balsa.cli.keys;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.cli.keys.PairFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -41,8 +41,8 @@ import java.util.concurrent.Callable;
             "Otherwise exits with 1 and shows the current value."
         })
 public final class CasCommand implements Callable<Integer> {
-    static final CommandLineFailure.Story NOT_AS_EXPECTED =
-            new CommandLineFailure.Story("compare_failed", null, "", false);
+    static final CommandLineFailure.Details COMPARE_FAILED =
+            new CommandLineFailure.Details("compare_failed", null, "", false);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -161,13 +161,12 @@ public final class CasCommand implements Callable<Integer> {
                         .then(update(name))
                         .otherwise(Operation.range(RangeQuery.of(KeyRange.of(name))));
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var swapped = group.keys("writing", keys -> keys.commit(change));
+        try (var client = options.openClient(command.getErr())) {
+            var swapped = client.keys("writing", keys -> keys.commit(change));
             command.getOut().print(text(swapped));
             command.getOut().flush();
             if (!swapped.succeeded()) {
-                throw CommandLineFailure.of(
-                        ExitCode.FAILED, remark(swapped), NOT_AS_EXPECTED, null);
+                throw CommandLineFailure.of(ExitCode.FAILED, remark(swapped), COMPARE_FAILED, null);
             }
             return ExitCode.OK;
         }
@@ -198,8 +197,9 @@ public final class CasCommand implements Callable<Integer> {
                 var json = Json.object().put("succeeded", swapped.succeeded());
                 json.put("revision", revision);
                 actual(swapped)
-                        .ifPresent(pair ->
-                                PairFormatter.put(json.putObject("actual"), pair, Part.PAIR));
+                        .ifPresent(keyValue ->
+                                KeyValueFormatter.put(
+                                        json.putObject("actual"), keyValue, Part.KEY_VALUE));
                 yield Json.text(json) + "\n";
             }
         };

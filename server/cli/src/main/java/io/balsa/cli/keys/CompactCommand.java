@@ -36,8 +36,8 @@ public final class CompactCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("REVISION must be at least 1, not " + revision);
         }
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var compacted = group.keys("compacting", keys -> keys.compact(revision));
+        try (var client = options.openClient(command.getErr())) {
+            var compacted = client.keys("compacting", keys -> keys.compact(revision));
             command.getOut().print(text(compacted.origin().revision()));
             command.getOut().flush();
             return ExitCode.OK;

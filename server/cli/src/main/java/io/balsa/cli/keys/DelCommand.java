@@ -42,20 +42,20 @@ public final class DelCommand implements Callable<Integer> {
         var bytes = KeyValueArguments.key(key);
         var range = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var deleted = group.keys("deleting", keys -> keys.delete(range));
+        try (var client = options.openClient(command.getErr())) {
+            var deleted = client.keys("deleting", keys -> keys.delete(range));
             command.getOut().print(text(deleted));
             command.getOut().flush();
             if (deleted.count() == 0) {
-                throw PairFormatter.none(key, isPrefix);
+                throw KeyValueFormatter.none(key, isPrefix);
             }
             return ExitCode.OK;
         }
     }
 
-    private String text(KvResponse.Deleted answer) {
-        var deleted = answer.count();
-        var revision = answer.origin().revision();
+    private String text(KvResponse.Deleted response) {
+        var deleted = response.count();
+        var revision = response.origin().revision();
         return switch (options.output(OutputFormat.SIMPLE)) {
             case SIMPLE -> "deleted %d %s%n".formatted(deleted, deleted == 1 ? "key" : "keys");
             case TABLE -> {

@@ -2,7 +2,7 @@ package io.balsa.cli.keys;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.cli.keys.PairFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -63,11 +63,11 @@ public final class GetCommand implements Callable<Integer> {
                         .at(revision.revision())
                         .with(consistency.consistency());
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var page = group.read(query.consistency(), keys -> keys.range(query));
+        try (var client = options.openClient(command.getErr())) {
+            var page = client.read(query.consistency(), keys -> keys.range(query));
             print(page, command);
             if (page.count() == 0) {
-                throw PairFormatter.none(key, isPrefix);
+                throw KeyValueFormatter.none(key, isPrefix);
             }
             return ExitCode.OK;
         }
@@ -76,12 +76,15 @@ public final class GetCommand implements Callable<Integer> {
     private void print(KvResponse.Page page, CommandLine command) {
         var output = options.output(OutputFormat.SIMPLE);
         if (isRaw) {
-            page.keyValues().forEach(pair -> write(pair.value()));
+            page.keyValues().forEach(keyValue -> write(keyValue.value()));
             return;
         }
-        command.getOut().print(PairFormatter.text(page, output, isPrefix ? Part.PAIR : Part.VALUE));
+        command.getOut()
+                .print(
+                        KeyValueFormatter.text(
+                                page, output, isPrefix ? Part.KEY_VALUE : Part.VALUE));
         command.getOut().flush();
-        PairFormatter.explain(page, output, command.getErr());
+        KeyValueFormatter.explain(page, output, command.getErr());
     }
 
     /// Bypasses the text writer, because the value is binary.

@@ -1,6 +1,6 @@
 package io.balsa.cli.keys;
 
-import io.balsa.cli.keys.PairFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -50,15 +50,15 @@ public final class HistoryCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("--limit must be at least 1, not " + limit);
         }
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var history =
-                    group.read(
+                    client.read(
                             consistency.consistency(),
                             keys -> keys.history(bytes, limit, consistency.consistency()));
             command.getOut().print(text(history));
             command.getOut().flush();
             if (history.changes().isEmpty()) {
-                throw PairFormatter.none(key, false);
+                throw KeyValueFormatter.none(key, false);
             }
             if (history.more() && options.output(OutputFormat.SIMPLE) != OutputFormat.JSON) {
                 command.getErr().println("and earlier ones: raise --limit (1,000 at most)");
@@ -104,7 +104,7 @@ public final class HistoryCommand implements Callable<Integer> {
                 PrintableBytes.put(each, "key", change.key());
                 each.put("mod_revision", change.modRevision());
             } else {
-                PairFormatter.put(each, change, Part.PAIR);
+                KeyValueFormatter.put(each, change, Part.KEY_VALUE);
             }
         }
         return Json.text(json) + "\n";

@@ -38,7 +38,7 @@ public final class KeyValueArguments {
     public static ByteString text(String name, String typed) {
         if (typed.indexOf(LOST) >= 0) {
             throw CommandLineFailure.usage(name + " is not valid in this terminal's character set")
-                    .remedy("Set LC_ALL=C.UTF-8, or pass the VALUE through standard input: -");
+                    .hint("Set LC_ALL=C.UTF-8, or pass the VALUE through standard input: -");
         }
         return ByteString.copyFromUtf8(typed);
     }

@@ -57,9 +57,9 @@ public final class PutCommand implements Callable<Integer> {
         var name = KeyValueArguments.key(key);
         var bytes = KeyValueArguments.value(value);
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var put =
-                    group.keys(
+                    client.keys(
                             "writing",
                             keys ->
                                     lease.isKept

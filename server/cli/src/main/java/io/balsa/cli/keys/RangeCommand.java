@@ -2,7 +2,7 @@ package io.balsa.cli.keys;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.cli.keys.PairFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -65,15 +65,16 @@ public final class RangeCommand implements Callable<Integer> {
                         .with(content())
                         .with(consistency.consistency());
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var page = group.read(query.consistency(), keys -> keys.range(query));
+        try (var client = options.openClient(command.getErr())) {
+            var page = client.read(query.consistency(), keys -> keys.range(query));
             command.getOut().print(text(page));
             command.getOut().flush();
             if (page.count() == 0) {
                 throw CommandLineFailure.notFound("no keys in that range");
             }
             if (!isCountOnly) {
-                PairFormatter.explain(page, options.output(OutputFormat.SIMPLE), command.getErr());
+                KeyValueFormatter.explain(
+                        page, options.output(OutputFormat.SIMPLE), command.getErr());
             }
             return ExitCode.OK;
         }
@@ -117,15 +118,15 @@ public final class RangeCommand implements Callable<Integer> {
                                             .put("revision", page.origin().revision())
                                             .put("count", page.count()))
                             + "\n"
-                    : PairFormatter.text(page, output, part());
+                    : KeyValueFormatter.text(page, output, part());
         }
         if (isCountOnly) {
             return page.count() + "\n";
         }
-        return PairFormatter.text(page, output, part());
+        return KeyValueFormatter.text(page, output, part());
     }
 
     private Part part() {
-        return isKeysOnly ? Part.KEY : Part.PAIR;
+        return isKeysOnly ? Part.KEY : Part.KEY_VALUE;
     }
 }

@@ -77,15 +77,15 @@ public final class TxnCommand implements Callable<Integer> {
     public Integer call() {
         var transaction = Transaction.when(conditions()).then(changes());
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var committed = group.keys("writing", keys -> keys.commit(transaction));
+        try (var client = options.openClient(command.getErr())) {
+            var committed = client.keys("writing", keys -> keys.commit(transaction));
             command.getOut().print(text(committed));
             command.getOut().flush();
             if (!committed.succeeded()) {
                 throw CommandLineFailure.of(
                         ExitCode.FAILED,
                         "not written: a condition does not hold",
-                        CasCommand.NOT_AS_EXPECTED,
+                        CasCommand.COMPARE_FAILED,
                         null);
             }
             return ExitCode.OK;

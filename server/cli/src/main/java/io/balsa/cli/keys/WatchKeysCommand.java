@@ -2,7 +2,7 @@ package io.balsa.cli.keys;
 
 import static io.balsa.cli.keys.PrintableBytes.text;
 
-import io.balsa.cli.keys.PairFormatter.Part;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -83,15 +83,15 @@ public final class WatchKeysCommand implements Callable<Integer> {
         var keys = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);
         var query = WatchQuery.of(keys).from(revision);
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             if (isCurrentWanted) {
-                var now = group.keys("reading", all -> all.range(RangeQuery.of(keys)));
+                var now = client.keys("reading", all -> all.range(RangeQuery.of(keys)));
                 if (!show(now.keyValues().stream().map(WatchKeysCommand::put).toList(), command)) {
                     return ExitCode.OK;
                 }
                 query = query.from(now.origin().revision() + 1);
             }
-            group.watch(
+            client.watch(
                     isPreviousWanted ? query.withPrevious() : query,
                     changes -> show(changes.changes(), command));
             return ExitCode.OK;
@@ -99,8 +99,8 @@ public final class WatchKeysCommand implements Callable<Integer> {
     }
 
     /// The put event that produced the current key-value.
-    private static Change put(KeyValue pair) {
-        return new Change(pair, Optional.empty());
+    private static Change put(KeyValue keyValue) {
+        return new Change(keyValue, Optional.empty());
     }
 
     /// Returns whether to continue.
@@ -116,30 +116,31 @@ public final class WatchKeysCommand implements Callable<Integer> {
 
     private String line(Change change) {
         var isPut = !change.isDeletion();
-        var pair = change.current();
+        var keyValue = change.current();
         var simple =
                 isPut
-                        ? "put\t%s\t%s".formatted(text(pair.key()), text(pair.value()))
-                        : "delete\t" + text(pair.key());
+                        ? "put\t%s\t%s".formatted(text(keyValue.key()), text(keyValue.value()))
+                        : "delete\t" + text(keyValue.key());
         return switch (options.output(OutputFormat.SIMPLE)) {
             case SIMPLE -> simple;
-            case TABLE -> pair.modRevision() + "\t" + simple;
+            case TABLE -> keyValue.modRevision() + "\t" + simple;
             case JSON -> json(change, isPut);
         };
     }
 
     private static String json(Change change, boolean isPut) {
-        var pair = change.current();
-        var json = Json.object().put("revision", pair.modRevision());
+        var keyValue = change.current();
+        var json = Json.object().put("revision", keyValue.modRevision());
         json.put("type", isPut ? "put" : "delete");
         if (isPut) {
-            PairFormatter.put(json, pair, Part.PAIR);
+            KeyValueFormatter.put(json, keyValue, Part.KEY_VALUE);
         } else {
-            PrintableBytes.put(json, "key", pair.key());
+            PrintableBytes.put(json, "key", keyValue.key());
         }
         change.previous()
                 .ifPresent(previous ->
-                        PairFormatter.put(json.putObject("previous"), previous, Part.PAIR));
+                        KeyValueFormatter.put(
+                                json.putObject("previous"), previous, Part.KEY_VALUE));
         return json.toString();
     }
 }

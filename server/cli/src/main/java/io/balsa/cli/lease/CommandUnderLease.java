@@ -67,7 +67,7 @@ public record CommandUnderLease(
             throw CommandLineFailure.of(
                     NO_COMMAND,
                     "cannot run %s: %s".formatted(command.getFirst(), failure.getMessage()),
-                    new CommandLineFailure.Story("command_not_found", null, "", false),
+                    new CommandLineFailure.Details("command_not_found", null, "", false),
                     failure);
         }
     }

@@ -62,10 +62,10 @@ final class KeepAliveCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("--once and COMMAND are mutually exclusive");
         }
         var line = spec.commandLine();
-        try (var group = options.openClient(line.getErr())) {
-            var lease = group.leases("renewing", leases -> leases.keepAlive(id, this::show));
+        try (var client = options.openClient(line.getErr())) {
+            var lease = client.leases("renewing", leases -> leases.keepAlive(id, this::show));
             var ttl =
-                    group.leases("reading", leases -> leases.status(id, false))
+                    client.leases("reading", leases -> leases.status(id, false))
                             .map(LeaseStatus::ttl)
                             .orElseGet(lease::ttl);
             line.getOut().println(renewed(ttl.toMillis()));
@@ -76,7 +76,7 @@ final class KeepAliveCommand implements Callable<Integer> {
             if (isOnce) {
                 lease.stop();
             }
-            group.awaitEnd(lease.end());
+            client.awaitEnd(lease.end());
             return ExitCode.OK;
         }
     }

@@ -44,8 +44,8 @@ final class LeaseGrantCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("TTL must be at least 1ms");
         }
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var granted = group.leases("granting", leases -> leases.grant(ttl));
+        try (var client = options.openClient(command.getErr())) {
+            var granted = client.leases("granting", leases -> leases.grant(ttl));
             command.getOut().print(text(granted.id(), granted.ttl().toMillis()));
             command.getOut().flush();
             return ExitCode.OK;

@@ -29,8 +29,8 @@ final class LeaseListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            var ids = group.leases("reading", AsyncLeases::list);
+        try (var client = options.openClient(command.getErr())) {
+            var ids = client.leases("reading", AsyncLeases::list);
             command.getOut().print(text(ids.stream().map(LeaseIdConverter::text).toList()));
             command.getOut().flush();
             return ExitCode.OK;

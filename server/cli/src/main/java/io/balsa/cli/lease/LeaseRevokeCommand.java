@@ -30,8 +30,8 @@ final class LeaseRevokeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
-            group.leases("revoking", leases -> leases.revoke(lease).thenApply(_ -> true));
+        try (var client = options.openClient(command.getErr())) {
+            client.leases("revoking", leases -> leases.revoke(lease).thenApply(_ -> true));
             command.getOut().print(text());
             command.getOut().flush();
             return ExitCode.OK;

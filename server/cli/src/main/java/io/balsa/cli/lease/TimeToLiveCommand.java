@@ -44,9 +44,9 @@ final class TimeToLiveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = spec.commandLine();
-        try (var group = options.openClient(command.getErr())) {
+        try (var client = options.openClient(command.getErr())) {
             var lease =
-                    group.leases("reading", leases -> leases.status(id, areKeysWanted))
+                    client.leases("reading", leases -> leases.status(id, areKeysWanted))
                             .orElseThrow(() ->
                                     CommandLineFailure.notFound(
                                             "lease %s not found: expired or revoked"

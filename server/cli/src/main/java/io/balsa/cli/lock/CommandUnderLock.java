@@ -42,11 +42,11 @@ final class CommandUnderLock {
     /// @param verb the first words of the line printed after acquiring the lock
     int run(CommandLine line, String verb) throws InterruptedException {
         var exitCode = ExitCode.FAILED;
-        try (var group = options.client().openClient(line.getErr())) {
-            var election = group.recipes().withTtl(options.ttl()).election(name);
+        try (var client = options.client().openClient(line.getErr())) {
+            var election = client.recipes().withTtl(options.ttl()).election(name);
             // Before this point there is nothing to release, so the JVM may exit immediately.
             shutdown.begin();
-            try (var lock = acquire(group, election.campaignAsync(value))) {
+            try (var lock = acquire(client, election.campaignAsync(value))) {
                 exitCode = hold(line, verb, lock);
                 return exitCode;
             }
@@ -91,16 +91,16 @@ final class CommandUnderLock {
     }
 
     /// Waits until the lock is acquired, the attempt fails, a signal arrives, or `--wait` expires.
-    private HeldLock acquire(CommandLineClient group, CompletableFuture<HeldLock> lock) {
+    private HeldLock acquire(CommandLineClient client, CompletableFuture<HeldLock> lock) {
         var interruption =
                 shutdown.signal()
                         .thenRun(() -> {
                             throw CommandLineFailure.failed("interrupted");
                         });
         try {
-            return group.ask(
+            return client.await(
                     () -> ProgressBar.Step.of("waiting for " + name),
-                    CompletableFuture.anyOf(lock, interruption, lateness())
+                    CompletableFuture.anyOf(lock, interruption, timeout())
                             .thenApply(HeldLock.class::cast));
         } catch (CommandLineFailure failure) {
             lock.cancel(false);
@@ -108,7 +108,7 @@ final class CommandUnderLock {
         }
     }
 
-    private CompletableFuture<?> lateness() {
+    private CompletableFuture<?> timeout() {
         var most = options.waitMax();
         if (most == null) {
             return new CompletableFuture<>();
@@ -116,7 +116,7 @@ final class CommandUnderLock {
         var later = CompletableFuture.delayedExecutor(most.toMillis(), MILLISECONDS);
         return CompletableFuture.runAsync(
                 () -> {
-                    throw CommandLineFailure.notNow(
+                    throw CommandLineFailure.unavailable(
                             "timed out waiting for %s after %d ms"
                                     .formatted(name, most.toMillis()));
                 },

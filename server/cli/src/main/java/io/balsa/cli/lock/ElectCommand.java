@@ -65,9 +65,9 @@ public final class ElectCommand implements Callable<Integer> {
 
     private int showLeader() {
         var out = spec.commandLine().getOut();
-        try (var group = options.client().openClient(spec.commandLine().getErr())) {
+        try (var client = options.client().openClient(spec.commandLine().getErr())) {
             var leader =
-                    group.recipes()
+                    client.recipes()
                             .election(CommandUnderLock.checked(name))
                             .leader()
                             .orElseThrow(() ->

@@ -34,8 +34,8 @@ public final class ClientCommandOptions {
     }
 
     /// The chosen output format, or the given default.
-    public OutputFormat output(OutputFormat unlessTold) {
-        return output == null ? unlessTold : output;
+    public OutputFormat output(OutputFormat defaultValue) {
+        return output == null ? defaultValue : output;
     }
 
     /// How long the command may wait.

@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 /// after the timeout.
 public final class CommandLineClient implements AutoCloseable {
     /// The timeout of the status requests that diagnose a failed call.
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
     private final BalsaClient client;
     private final List<Endpoint> endpoints;
@@ -81,47 +81,47 @@ public final class CommandLineClient implements AutoCloseable {
     /// Reads keys. A local read does not require the member to belong to a cluster.
     ///
     /// @throws CommandLineFailure if the request fails
-    public <T> T read(Consistency consistency, Function<AsyncKeys, CompletableFuture<T>> question) {
+    public <T> T read(Consistency consistency, Function<AsyncKeys, CompletableFuture<T>> request) {
         if (consistency == Consistency.LOCAL) {
-            awaitAnyone();
+            awaitAnyMember();
         } else {
-            awaitGroup();
+            awaitCluster();
         }
-        return ask(() -> ProgressBar.Step.of("reading"), question.apply(client.asyncKeys()));
+        return await(() -> ProgressBar.Step.of("reading"), request.apply(client.asyncKeys()));
     }
 
     /// Sends a key-value request.
     ///
     /// @param what the activity for the progress bar, such as `writing`
     /// @throws CommandLineFailure if the request fails
-    public <T> T keys(String what, Function<AsyncKeys, CompletableFuture<T>> question) {
-        awaitGroup();
-        return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncKeys()));
+    public <T> T keys(String what, Function<AsyncKeys, CompletableFuture<T>> request) {
+        awaitCluster();
+        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncKeys()));
     }
 
     /// Sends a lease request.
     ///
     /// @param what the activity for the progress bar, such as `granting`
     /// @throws CommandLineFailure if the request fails
-    public <T> T leases(String what, Function<AsyncLeases, CompletableFuture<T>> question) {
-        awaitGroup();
-        return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncLeases()));
+    public <T> T leases(String what, Function<AsyncLeases, CompletableFuture<T>> request) {
+        awaitCluster();
+        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncLeases()));
     }
 
     /// Sends a request about users and roles.
     ///
     /// @param what the activity for the progress bar, such as `changing`
     /// @throws CommandLineFailure if the request fails
-    public <T> T users(String what, Function<AsyncUsers, CompletableFuture<T>> question) {
-        awaitGroup();
-        return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncUsers()));
+    public <T> T users(String what, Function<AsyncUsers, CompletableFuture<T>> request) {
+        awaitCluster();
+        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncUsers()));
     }
 
     /// Locks and elections.
     ///
     /// @throws CommandLineFailure if no member responds
     public Recipes recipes() {
-        awaitGroup();
+        awaitCluster();
         return client.recipes();
     }
 
@@ -129,9 +129,9 @@ public final class CommandLineClient implements AutoCloseable {
     ///
     /// @param what the activity for the progress bar, such as `promoting`
     /// @throws CommandLineFailure if the request fails
-    public <T> T admin(String what, Function<AsyncAdmin, CompletableFuture<T>> question) {
-        awaitGroup();
-        return ask(() -> ProgressBar.Step.of(what), question.apply(client.asyncAdmin()));
+    public <T> T admin(String what, Function<AsyncAdmin, CompletableFuture<T>> request) {
+        awaitCluster();
+        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncAdmin()));
     }
 
     /// For requests whose failure should not end the command.
@@ -152,7 +152,7 @@ public final class CommandLineClient implements AutoCloseable {
                         enough.complete(null);
                     }
                 };
-        awaitGroup();
+        awaitCluster();
         try (var watch = client.asyncKeys().watch(query, taker)) {
             awaitEnd(CompletableFuture.anyOf(enough, watch.end()));
         }
@@ -172,9 +172,9 @@ public final class CommandLineClient implements AutoCloseable {
     /// Waits for a response and shows progress.
     ///
     /// @throws CommandLineFailure if the request fails
-    public <T> T ask(Supplier<ProgressBar.Step> step, CompletableFuture<T> answer) {
+    public <T> T await(Supplier<ProgressBar.Step> step, CompletableFuture<T> response) {
         try {
-            return waiting.await(answer, step);
+            return waiting.await(response, step);
         } catch (ExecutionException failure) {
             throw explain(failure);
         }
@@ -197,8 +197,8 @@ public final class CommandLineClient implements AutoCloseable {
             return explained;
         }
         var leaderless = new ArrayList<String>();
-        for (var asked : endpoints.stream().map(this::knowsALeader).toList()) {
-            var known = asked.join();
+        for (var pending : endpoints.stream().map(this::knowsALeader).toList()) {
+            var known = pending.join();
             if (known.isPresent() && known.get().hasLeader()) {
                 return explained;
             }
@@ -211,7 +211,7 @@ public final class CommandLineClient implements AutoCloseable {
 
     private CompletableFuture<Optional<MemberStatus>> knowsALeader(Endpoint endpoint) {
         return client.asyncAdmin()
-                .withTimeout(LOOK)
+                .withTimeout(STATUS_TIMEOUT)
                 .status(endpoint)
                 .thenApply(Optional::of)
                 .exceptionally(_ -> Optional.empty());
@@ -220,19 +220,20 @@ public final class CommandLineClient implements AutoCloseable {
     /// Waits until any member responds.
     ///
     /// @throws CommandLineFailure if none does
-    public void awaitAnyone() {
-        ask(() -> ProgressBar.Step.of("connecting"), first(_ -> true));
+    public void awaitAnyMember() {
+        await(() -> ProgressBar.Step.of("connecting"), first(_ -> true));
     }
 
     /// Waits until a member that belongs to a cluster responds, and returns it.
     ///
     /// @throws CommandLineFailure if none does
-    public Endpoint awaitGroup() {
-        return ask(() -> ProgressBar.Step.of("connecting"), first(status -> !isOutside(status)));
+    public Endpoint awaitCluster() {
+        return await(
+                () -> ProgressBar.Step.of("connecting"), first(status -> !isNonMember(status)));
     }
 
     /// Whether a member neither belongs to a cluster nor is joining one.
-    public static boolean isOutside(MemberStatus status) {
+    public static boolean isNonMember(MemberStatus status) {
         return !status.hasLeader()
                 && (status.getRole() == Role.ROLE_NOT_A_MEMBER
                         || status.getRole() == Role.ROLE_REMOVED);
@@ -256,7 +257,7 @@ public final class CommandLineClient implements AutoCloseable {
                                     if (thrown == null) {
                                         unwanted.put(endpoint, status.getRole());
                                     } else {
-                                        silent.add(words(thrown));
+                                        silent.add(message(thrown));
                                     }
                                     if (silent.size() + unwanted.size() == endpoints.size()) {
                                         first.completeExceptionally(none(unwanted, silent));
@@ -269,20 +270,20 @@ public final class CommandLineClient implements AutoCloseable {
 
     private CommandLineFailure none(Map<Endpoint, Role> outside, List<String> silent) {
         if (!outside.isEmpty()) {
-            return FailureAdvice.noGroup(outside, silent);
+            return FailureAdvice.noCluster(outside, silent);
         }
-        var failure = FailureAdvice.nobody(silent);
+        var failure = FailureAdvice.noResponse(silent);
         return endpoints.size() > 1 ? failure : failure.at(endpoints.getFirst().toString());
     }
 
     /// Why a member did not respond, without the endpoint prefix.
     public static String reason(Endpoint endpoint, Throwable thrown) {
-        var words = words(thrown);
+        var message = message(thrown);
         var name = endpoint + ": ";
-        return words.startsWith(name) ? words.substring(name.length()) : words;
+        return message.startsWith(name) ? message.substring(name.length()) : message;
     }
 
-    private static String words(Throwable thrown) {
+    private static String message(Throwable thrown) {
         var cause = thrown instanceof CompletionException wrapped ? wrapped.getCause() : thrown;
         return cause == null ? "" + thrown : "" + cause.getMessage();
     }

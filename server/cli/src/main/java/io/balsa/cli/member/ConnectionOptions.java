@@ -23,7 +23,7 @@ public final class ConnectionOptions {
     private static final String DEFAULT = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
 
     /// The number of attempts that fit into the timeout of a call.
-    private static final int TRIES = 3;
+    private static final int ATTEMPTS = 3;
 
     private static final Duration ATTEMPT_MAX = Duration.ofSeconds(3);
 
@@ -49,7 +49,7 @@ public final class ConnectionOptions {
     ///
     /// @param timeout the timeout of a call, including all retries
     ClientOptions clientOptions(Duration timeout) {
-        var share = Duration.ofNanos(timeout.toNanos() / TRIES);
+        var share = Duration.ofNanos(timeout.toNanos() / ATTEMPTS);
         return new ClientOptions(
                 endpoints,
                 timeout,

@@ -15,38 +15,39 @@ import java.util.stream.Stream;
 
 /// Maps a failed call to an exit code and a hint for the user.
 public final class FailureAdvice {
-    private static final String LOOK = "Check the members with 'balsa cluster status'.";
+    private static final String CHECK_STATUS = "Check the members with 'balsa cluster status'.";
 
     private FailureAdvice() {}
 
     static CommandLineFailure explain(CallFailure failure) {
-        var story =
-                new CommandLineFailure.Story(
+        var details =
+                new CommandLineFailure.Details(
                         failure.reason().name().toLowerCase(Locale.ROOT),
                         failure.member().map(Endpoint::toString).orElse(null),
-                        remedy(failure),
+                        hint(failure),
                         failure.mayHaveHappened());
-        return CommandLineFailure.of(exitCode(failure), "" + failure.getMessage(), story, failure);
+        return CommandLineFailure.of(
+                exitCode(failure), "" + failure.getMessage(), details, failure);
     }
 
     /// The failure of a call that timed out because these members have no leader.
     static CommandLineFailure leaderless(CallFailure failure, String members) {
-        var story =
-                new CommandLineFailure.Story(
+        var details =
+                new CommandLineFailure.Details(
                         failure.reason().name().toLowerCase(Locale.ROOT),
                         failure.member().map(Endpoint::toString).orElse(null),
-                        remedy(FailureReason.NO_LEADER),
+                        hint(FailureReason.NO_LEADER),
                         failure.mayHaveHappened());
         var message = "%s. No leader is known to %s.".formatted(failure.getMessage(), members);
-        return CommandLineFailure.of(exitCode(failure), message, story, failure);
+        return CommandLineFailure.of(exitCode(failure), message, details, failure);
     }
 
     /// The failure when no member responded.
     ///
     /// @param reasons the reason for each member
-    public static CommandLineFailure nobody(List<String> words) {
-        return CommandLineFailure.unreachable("no member responded. " + String.join("; ", words))
-                .remedy(
+    public static CommandLineFailure noResponse(List<String> reasons) {
+        return CommandLineFailure.unreachable("no member responded. " + String.join("; ", reasons))
+                .hint(
                         "Are they running? Start three with 'balsa demo', or select"
                                 + " others with --endpoints.");
     }
@@ -56,31 +57,31 @@ public final class FailureAdvice {
     ///
     /// @param outside the members that responded
     /// @param silent why the others did not
-    static CommandLineFailure noGroup(Map<Endpoint, Role> outside, List<String> silent) {
-        var words =
+    static CommandLineFailure noCluster(Map<Endpoint, Role> outside, List<String> silent) {
+        var reasons =
                 Stream.concat(
                         outside.entrySet().stream().map(FailureAdvice::outside), silent.stream());
-        var remedy =
+        var hint =
                 outside.entrySet().stream()
                         .filter(member -> member.getValue() == Role.ROLE_NOT_A_MEMBER)
                         .findFirst()
-                        .map(member -> foundOrJoin(member.getKey()))
+                        .map(member -> bootstrapOrJoin(member.getKey()))
                         .orElse("Pass members of the cluster in --endpoints.");
         var code = FailureReason.NOT_A_MEMBER.name().toLowerCase(Locale.ROOT);
         var member = outside.keySet().iterator().next().toString();
         return CommandLineFailure.of(
                 ExitCode.FAILED,
-                words.collect(Collectors.joining("; ")),
-                new CommandLineFailure.Story(code, member, remedy, false),
+                reasons.collect(Collectors.joining("; ")),
+                new CommandLineFailure.Details(code, member, hint, false),
                 null);
     }
 
-    private static String foundOrJoin(Endpoint stranger) {
+    private static String bootstrapOrJoin(Endpoint member) {
         return """
         'balsa cluster init --endpoints %s' bootstraps a cluster on it.
         'balsa cluster add-learner' adds it to an existing cluster.\
         """
-                .formatted(stranger);
+                .formatted(member);
     }
 
     private static String outside(Map.Entry<Endpoint, Role> member) {
@@ -97,32 +98,32 @@ public final class FailureAdvice {
             return ExitCode.UNREACHABLE;
         }
         return failure.reason().isTransient() && failure.reason() != FailureReason.NOT_A_MEMBER
-                ? ExitCode.NOT_NOW
+                ? ExitCode.UNAVAILABLE
                 : ExitCode.FAILED;
     }
 
     /// After a timeout, the last error from a member gives the more useful hint.
-    private static String remedy(CallFailure failure) {
+    private static String hint(CallFailure failure) {
         return failure.reason() == FailureReason.TIMED_OUT
-                        && failure.getCause() instanceof CallFailure told
-                        && told.reason() != FailureReason.TIMED_OUT
-                ? remedy(told.reason())
-                : remedy(failure.reason());
+                        && failure.getCause() instanceof CallFailure lastError
+                        && lastError.reason() != FailureReason.TIMED_OUT
+                ? hint(lastError.reason())
+                : hint(failure.reason());
     }
 
-    private static String remedy(FailureReason reason) {
+    private static String hint(FailureReason reason) {
         return switch (reason) {
-            case UNREACHABLE -> "Is it running, and is that its client port? " + LOOK;
+            case UNREACHABLE -> "Is it running, and is that its client port? " + CHECK_STATUS;
             case NO_LEADER ->
                     "A majority of the voters must be up and able to reach each"
                             + " other. "
-                            + LOOK;
-            case NOT_LEADER -> "Add the leader to --endpoints. " + LOOK;
+                            + CHECK_STATUS;
+            case NOT_LEADER -> "Add the leader to --endpoints. " + CHECK_STATUS;
             case NOT_A_MEMBER ->
                     "Pass members of the cluster in --endpoints, or bootstrap one"
                             + " with 'balsa cluster init'.";
             case OVERLOADED, STOPPED -> "Retry shortly.";
-            case TIMED_OUT -> LOOK + " Raise --timeout to wait longer.";
+            case TIMED_OUT -> CHECK_STATUS + " Raise --timeout to wait longer.";
             case DISK_FULL -> "Free disk space on that member.";
             case STORE_FULL -> "Delete keys, or raise limits.store_bytes_max on all members.";
             case UNAUTHENTICATED -> "Authenticate with --user, --admin-token-file or --cert.";

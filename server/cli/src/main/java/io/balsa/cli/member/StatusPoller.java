@@ -23,13 +23,13 @@ import java.util.concurrent.CompletionException;
 public final class StatusPoller implements AutoCloseable {
     private static final int OK = 200;
 
-    private final Duration patience;
+    private final Duration timeout;
     private final HttpClient http;
 
     /// @param timeout how long to wait for a member
-    public StatusPoller(Duration patience) {
-        this.patience = patience;
-        this.http = HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(patience).build();
+    public StatusPoller(Duration timeout) {
+        this.timeout = timeout;
+        this.http = HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(timeout).build();
     }
 
     /// A status, or the reason why it is missing.
@@ -48,19 +48,19 @@ public final class StatusPoller implements AutoCloseable {
     private CompletableFuture<Report> report(Endpoint endpoint) {
         var request =
                 HttpRequest.newBuilder(URI.create("http://%s/status".formatted(endpoint)))
-                        .timeout(patience)
+                        .timeout(timeout)
                         .build();
         return http.sendAsync(request, BodyHandlers.ofString())
                 .thenApply(StatusPoller::read)
                 .exceptionally(failure -> new Report.Unknown(reason(failure)));
     }
 
-    private static Report read(HttpResponse<String> answer) {
-        if (answer.statusCode() != OK) {
-            return new Report.Unknown("responded with status %d".formatted(answer.statusCode()));
+    private static Report read(HttpResponse<String> response) {
+        if (response.statusCode() != OK) {
+            return new Report.Unknown("responded with status %d".formatted(response.statusCode()));
         }
         try {
-            return new Report.Known(PolledStatus.parse(answer.body()));
+            return new Report.Known(PolledStatus.parse(response.body()));
         } catch (JsonProcessingException | IllegalArgumentException failure) {
             return new Report.Unknown("not a Balsa member: " + failure.getMessage());
         }

@@ -32,7 +32,7 @@ final class CopiedLeases {
     /// deletion of its keys is copied.
     private static final long ENDED_SECONDS = 3_600;
 
-    private static final long SECONDS_WITHOUT_ANSWER = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private final EtcdConnection source;
     private final EtcdConnection target;
@@ -89,16 +89,16 @@ final class CopiedLeases {
         if (due.isEmpty()) {
             return;
         }
-        var answers = new Answers(due.size());
-        var requests = LeaseGrpc.newStub(target.channel()).leaseKeepAlive(answers);
+        var responses = new Responses(due.size());
+        var requests = LeaseGrpc.newStub(target.channel()).leaseKeepAlive(responses);
         due.forEach(id -> requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
         try {
-            answers.all.get(SECONDS_WITHOUT_ANSWER, TimeUnit.SECONDS);
+            responses.all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             requests.onCompleted();
             due.forEach(id ->
                     copies.computeIfPresent(
                             id, (_, copy) -> Copy.of(copy.seconds(), copy.seconds())));
-            answers.ended.forEach(copies::remove);
+            responses.ended.forEach(copies::remove);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException _) {
@@ -138,19 +138,19 @@ final class CopiedLeases {
         return cluster.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseTimeToLive(request));
     }
 
-    private static final class Answers implements StreamObserver<LeaseKeepAliveResponse> {
+    private static final class Responses implements StreamObserver<LeaseKeepAliveResponse> {
         final CompletableFuture<Void> all = new CompletableFuture<>();
         final Set<Long> ended = new HashSet<>();
         private int missing;
 
-        Answers(int missing) {
+        Responses(int missing) {
             this.missing = missing;
         }
 
         @Override
-        public void onNext(LeaseKeepAliveResponse answer) {
-            if (answer.getTTL() <= 0) {
-                ended.add(answer.getID());
+        public void onNext(LeaseKeepAliveResponse response) {
+            if (response.getTTL() <= 0) {
+                ended.add(response.getID());
             }
             if (--missing == 0) {
                 all.complete(null);

@@ -42,12 +42,12 @@ final class EtcdConnection implements AutoCloseable {
     private static final Duration CALL_TIME = Duration.ofSeconds(10);
 
     /// How long a call is retried before the cluster counts as unavailable.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final long PAUSE_MILLIS = 100;
 
     /// Transient failures: a retry may succeed, on another member or later.
-    private static final Set<Status.Code> PASSING =
+    private static final Set<Status.Code> TRANSIENT =
             Set.of(
                     Status.Code.UNAVAILABLE,
                     Status.Code.DEADLINE_EXCEEDED,
@@ -81,7 +81,7 @@ final class EtcdConnection implements AutoCloseable {
     /// @throws CommandLineFailure if it is rejected, or no member responds for a minute
     <S extends AbstractBlockingStub<S>, T> T call(
             Function<Channel, S> stub, Function<S, T> request) {
-        return repeat(() -> {
+        return retry(() -> {
             var ready = stub.apply(connect());
             return request.apply(
                     ready.withDeadlineAfter(CALL_TIME.toMillis(), TimeUnit.MILLISECONDS));
@@ -89,8 +89,8 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     /// Tries the members in turn until one responds.
-    private <T> T repeat(Supplier<T> attempt) {
-        var end = System.nanoTime() + PATIENCE.toNanos();
+    private <T> T retry(Supplier<T> attempt) {
+        var end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return attempt.get();
@@ -126,7 +126,7 @@ final class EtcdConnection implements AutoCloseable {
     ///
     /// @throws CommandLineFailure if the login is rejected, or no member responds for a minute
     Channel channel() {
-        return repeat(this::connect);
+        return retry(this::connect);
     }
 
     private Channel connect() {
@@ -144,14 +144,14 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     static boolean isTransient(Throwable failure) {
-        return PASSING.contains(Status.fromThrowable(failure).getCode());
+        return TRANSIENT.contains(Status.fromThrowable(failure).getCode());
     }
 
     CommandLineFailure explain(Throwable failure) {
         var status = Status.fromThrowable(failure);
-        var words = status.getDescription();
+        var description = status.getDescription();
         return CommandLineFailure.failed(
-                name + ": " + (words == null ? status.getCode() : words), failure);
+                name + ": " + (description == null ? status.getCode() : description), failure);
     }
 
     static void pause() {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// The new cluster's revision is the only progress marker, so a migration can be interrupted and
 /// resumed.
 final class Migration {
-    private static final Duration SILENCE = Duration.ofMillis(100);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(5);
 
     private final EtcdConnection etcd;
@@ -76,24 +76,24 @@ final class Migration {
         leases.read();
         var done = balsa.revision();
         var feed = new ChangeFeed(etcd, done + 1);
-        var isLevel = false;
+        var hasCaughtUp = false;
         var switchStart = 0L;
         var lastReport = System.nanoTime();
         while (true) {
-            var changes = feed.poll(SILENCE);
+            var changes = feed.poll(POLL_TIMEOUT);
             leases.renew();
             if (!changes.isEmpty()) {
                 changes.forEach(change -> leases.copy(change.getKv().getLease()));
                 writer.write(changes);
                 done = changes.getFirst().getKv().getModRevision();
-                if (!isLevel && System.nanoTime() - lastReport > BETWEEN_REPORTS.toNanos()) {
+                if (!hasCaughtUp && System.nanoTime() - lastReport > BETWEEN_REPORTS.toNanos()) {
                     lastReport = System.nanoTime();
                     report.accept("at revision %d of %d".formatted(done, etcd.revision()));
                 }
             } else if (etcd.revision() == done) {
-                if (!isLevel) {
+                if (!hasCaughtUp) {
                     report.accept("Balsa has caught up to revision %d".formatted(done));
-                    isLevel = true;
+                    hasCaughtUp = true;
                 }
                 if (isSwitch && switchStart != 0) {
                     finish(done, switchStart);
@@ -101,14 +101,14 @@ final class Migration {
                 }
                 if (isSwitch) {
                     switchStart = System.nanoTime();
-                    refusePuts();
+                    rejectPuts();
                 }
             }
         }
     }
 
     /// Raises the NOSPACE alarm, so that etcd rejects puts.
-    private void refusePuts() {
+    private void rejectPuts() {
         var member = etcd.status().getHeader().getMemberId();
         var alarm =
                 AlarmRequest.newBuilder()

@@ -77,18 +77,18 @@ final class RevisionWriter {
     }
 
     private static RequestOp operation(Event change) {
-        var pair = change.getKv();
+        var keyValue = change.getKv();
         return change.getType() == EventType.DELETE
                 ? RequestOp.newBuilder()
                         .setRequestDeleteRange(
-                                DeleteRangeRequest.newBuilder().setKey(pair.getKey()))
+                                DeleteRangeRequest.newBuilder().setKey(keyValue.getKey()))
                         .build()
                 : RequestOp.newBuilder()
                         .setRequestPut(
                                 PutRequest.newBuilder()
-                                        .setKey(pair.getKey())
-                                        .setValue(pair.getValue())
-                                        .setLease(pair.getLease()))
+                                        .setKey(keyValue.getKey())
+                                        .setValue(keyValue.getValue())
+                                        .setLease(keyValue.getLease()))
                         .build();
     }
 
@@ -108,8 +108,8 @@ final class RevisionWriter {
                         .getHeader()
                         .getRevision();
             }
-            var pair = read(RangeRequest.newBuilder().setKey(first).build());
-            var lease = pair.getKvsCount() == 0 ? 0 : pair.getKvs(0).getLease();
+            var keyValue = read(RangeRequest.newBuilder().setKey(first).build());
+            var lease = keyValue.getKvsCount() == 0 ? 0 : keyValue.getKvs(0).getLease();
             if (lease != 0 && new HashSet<>(keysOf(lease)).equals(new HashSet<>(keys))) {
                 return revoke(lease);
             }

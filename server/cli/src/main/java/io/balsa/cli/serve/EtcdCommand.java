@@ -28,7 +28,7 @@ public final class EtcdCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ProcessShutdown.onLackOfMemory();
+        ProcessShutdown.onOutOfMemory();
         var settings = EtcdSettings.of(EtcdFlags.of(arguments, System.getenv()));
         var overrides = Overrides.none().variables(System.getenv());
         settings.values().forEach(overrides::set);

@@ -134,9 +134,9 @@ final class EtcdFlags {
     }
 
     /// Removes and returns a flag's value, or the default.
-    String take(String flag, String unlessTold) {
+    String take(String flag, String defaultValue) {
         var value = values.remove(flag);
-        return value == null ? unlessTold : value;
+        return value == null ? defaultValue : value;
     }
 
     /// Removes a boolean flag and parses its value like Go's `ParseBool`.

@@ -99,7 +99,7 @@ final class EtcdSecurity {
     /// TLS on the client port.
     ///
     /// @param directory the data directory
-    void clients(EtcdUrls urls, Path folder) {
+    void clients(EtcdUrls urls, Path directory) {
         var hasCertificate = copy("cert-file", "tls.cert_file");
         var hasKey = copy("key-file", "tls.key_file");
         var hasAuthorities = copy("trusted-ca-file", "tls.trusted_ca_file");
@@ -121,7 +121,7 @@ final class EtcdSecurity {
             settings.put("tls.common_name_is_user", String.valueOf(authenticates));
         }
         if (!hasCertificate) {
-            createCertificate(urls, folder);
+            createCertificate(urls, directory);
         } else if (isAutomatic) {
             notes.add("--auto-tls has no effect, because --cert-file is set");
         }
@@ -172,14 +172,14 @@ final class EtcdSecurity {
         return !value.isEmpty();
     }
 
-    private void createCertificate(EtcdUrls urls, Path folder) {
+    private void createCertificate(EtcdUrls urls, Path directory) {
         var listening = urls.addresses().stream().filter(each -> !each.isWildcard());
         var hosts =
                 Stream.concat(Stream.of("localhost", "127.0.0.1"), listening.map(Address::host))
                         .distinct()
                         .toList();
         // Next to the data directory, not in it, because the member owns that exclusively.
-        var files = folder.resolveSibling(folder.getFileName() + "-tls");
+        var files = directory.resolveSibling(directory.getFileName() + "-tls");
         var own = SelfSignedCertificate.in(files, hosts);
         settings.put("tls.cert_file", own.certificate().toString());
         settings.put("tls.key_file", own.key().toString());

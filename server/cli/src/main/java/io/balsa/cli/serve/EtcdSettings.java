@@ -34,7 +34,7 @@ final class EtcdSettings {
                     Map.entry("snapshot-count", "snapshot.entries_max"));
 
     /// Flags that are safe to ignore. Security flags are handled by [EtcdSecurity].
-    private static final Pattern NEEDLESS =
+    private static final Pattern IGNORED =
             Pattern.compile(
                     "backend-.*|enable-pprof|enable-v2|experimental-.*|feature-gates"
                             + "|grpc-keepalive-.*|log-.*|logger|max-snapshots|max-wals|pre-vote"
@@ -71,35 +71,35 @@ final class EtcdSettings {
 
     private void translate() {
         var name = flags.take("name", "default");
-        var folder = flags.take("data-dir", name + ".etcd");
-        settings.put("node.data_dir", folder);
+        var directory = flags.take("data-dir", name + ".etcd");
+        settings.put("node.data_dir", directory);
         var security = new EtcdSecurity(flags, settings, notes);
         security.restrictions();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         var cluster = cluster(flags.take("initial-cluster", name + "=" + own));
-        members(name, Path.of(folder), cluster);
+        members(name, Path.of(directory), cluster);
         var advertised = new ArrayList<>(cluster.values());
         advertised.add(EtcdUrls.parse("initial-advertise-peer-urls", own));
         security.peers(listenForPeers(own), advertised);
         listenForMetrics();
-        security.clients(listenForClients(), Path.of(folder));
+        security.clients(listenForClients(), Path.of(directory));
         SAME.forEach((flag, key) -> put(key, flags.take(flag)));
         put("logging.level", level(flags.take("log-level")));
-        var silence = flags.take("watch-progress-notify-interval");
-        put("limits.watch_progress_interval_ms", silence == null ? null : "" + millis(silence));
+        var interval = flags.take("watch-progress-notify-interval");
+        put("limits.watch_progress_interval_ms", interval == null ? null : "" + millis(interval));
         compaction();
         var unknown = new ArrayList<String>();
-        var needless = new ArrayList<String>();
+        var ignored = new ArrayList<String>();
         flags.rest()
                 .forEach(flag ->
-                        (NEEDLESS.matcher(flag).matches() ? needless : unknown).add("--" + flag));
+                        (IGNORED.matcher(flag).matches() ? ignored : unknown).add("--" + flag));
         if (!unknown.isEmpty()) {
             throw CommandLineFailure.usage(
                     "%s: not supported. 'balsa config example' lists all settings of 'balsa serve'"
                             .formatted(String.join(", ", unknown)));
         }
-        if (!needless.isEmpty()) {
-            notes.add("ignored flags: " + String.join(", ", needless));
+        if (!ignored.isEmpty()) {
+            notes.add("ignored flags: " + String.join(", ", ignored));
         }
     }
 
@@ -109,7 +109,7 @@ final class EtcdSettings {
         }
     }
 
-    private void members(String name, Path folder, SortedMap<String, EtcdUrls> cluster) {
+    private void members(String name, Path directory, SortedMap<String, EtcdUrls> cluster) {
         var addresses = new TreeMap<String, Address>();
         cluster.forEach((member, urls) -> addresses.put(member, urls.addresses().getFirst()));
         var names = List.copyOf(addresses.keySet());
@@ -118,7 +118,7 @@ final class EtcdSettings {
                     "--initial-cluster does not name this member, %s".formatted(name));
         }
         if (flags.take("initial-cluster-state", "new").equals("existing")
-                && !Files.exists(folder)) {
+                && !Files.exists(directory)) {
             throw CommandLineFailure.usage(
                     """
                     a new member of an existing cluster needs the id that 'etcdctl member add' \

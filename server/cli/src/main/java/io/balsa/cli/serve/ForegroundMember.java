@@ -59,12 +59,12 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
     }
 
     /// Prints a progress message if start-up takes more than a second.
-    private void explain(Path folder, AtomicBoolean isUp) {
-        if (Terminal.isErrorWatched()) {
+    private void explain(Path directory, AtomicBoolean isUp) {
+        if (Terminal.isErrorInteractive()) {
             CompletableFuture.delayedExecutor(1, SECONDS)
                     .execute(() -> {
                         if (!isUp.get()) {
-                            err.println("starting: loading data from %s …".formatted(folder));
+                            err.println("starting: loading data from %s …".formatted(directory));
                             err.flush();
                         }
                     });

@@ -19,7 +19,7 @@ final class ProcessShutdown {
     private static final long CLOSE_SECONDS_MAX = 30;
 
     /// How long the exit waits for blocked output.
-    private static final long LAST_WORD_MILLIS_MAX = 5_000;
+    private static final long OUTPUT_TIMEOUT_MILLIS = 5_000;
 
     private static final String OUT_OF_MEMORY =
             "out of memory: the process is exiting. Raise the heap size"
@@ -80,7 +80,7 @@ final class ProcessShutdown {
     /// Normally the main thread prints the reason and exits. It cannot if the output is blocked.
     private static void exitSoon() {
         try {
-            MILLISECONDS.sleep(LAST_WORD_MILLIS_MAX);
+            MILLISECONDS.sleep(OUTPUT_TIMEOUT_MILLIS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
@@ -90,7 +90,7 @@ final class ProcessShutdown {
 
     /// With `-XX:+ExitOnOutOfMemoryError`, which the `balsa` launcher sets, the JVM exits on the
     /// first `OutOfMemoryError`. Without it, this handler exits when one has killed a thread.
-    static void onLackOfMemory() {
+    static void onOutOfMemory() {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             if (failure instanceof OutOfMemoryError) {
                 haltWith(OUT_OF_MEMORY);
@@ -102,16 +102,16 @@ final class ProcessShutdown {
     }
 
     /// Printing blocks if nothing reads the output. That must not keep the process alive.
-    private static void haltWith(String lastWord) {
+    private static void haltWith(String message) {
         try {
             Thread.ofPlatform()
                     .daemon()
-                    .start(() -> System.err.println("balsa: " + lastWord))
-                    .join(LAST_WORD_MILLIS_MAX);
+                    .start(() -> System.err.println("balsa: " + message))
+                    .join(OUTPUT_TIMEOUT_MILLIS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (OutOfMemoryError _) {
-            System.err.println("balsa: " + lastWord); // Not enough memory for another thread.
+            System.err.println("balsa: " + message); // Not enough memory for another thread.
         } finally {
             halt(ExitCode.FAILED);
         }

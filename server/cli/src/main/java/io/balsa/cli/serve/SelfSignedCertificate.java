@@ -29,19 +29,20 @@ record SelfSignedCertificate(Path certificate, Path key) {
     /// The certificate in `directory`. Generates a new one if it is missing or has expired.
     ///
     /// @param hosts names and IP addresses of the member
-    static SelfSignedCertificate in(Path folder, List<String> hosts) {
+    static SelfSignedCertificate in(Path directory, List<String> hosts) {
         var files =
-                new SelfSignedCertificate(folder.resolve("cert.pem"), folder.resolve("key.pem"));
+                new SelfSignedCertificate(
+                        directory.resolve("cert.pem"), directory.resolve("key.pem"));
         try {
             if (!files.isValid()) {
-                Files.createDirectories(folder);
+                Files.createDirectories(directory);
                 files.make(hosts);
             }
             return files;
         } catch (IOException | GeneralSecurityException failure) {
             throw CommandLineFailure.failed(
                     "--auto-tls: cannot generate a certificate in %s (%s)"
-                            .formatted(folder, failure.getMessage()),
+                            .formatted(directory, failure.getMessage()),
                     failure);
         }
     }

@@ -37,12 +37,12 @@ public final class ServeCommand implements Callable<Integer> {
             description =
                     "Exit when standard input is closed, for example because the"
                             + " parent process exits.")
-    private boolean endsWithStdin;
+    private boolean exitsOnStdinEof;
 
     @Override
     public Integer call() {
-        ProcessShutdown.onLackOfMemory();
-        if (endsWithStdin) {
+        ProcessShutdown.onOutOfMemory();
+        if (exitsOnStdinEof) {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();

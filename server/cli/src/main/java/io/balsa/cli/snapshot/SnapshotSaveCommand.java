@@ -45,8 +45,8 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     }
 
     private static void receive(CommandLineClient client, OutputStream out) {
-        var download = client.admin().downloadSnapshot(client.awaitGroup(), out);
-        client.ask(
+        var download = client.admin().downloadSnapshot(client.awaitCluster(), out);
+        client.await(
                 () ->
                         download.bytes() == 0
                                 ? ProgressBar.Step.of("the member is sorting its keys")

@@ -8,7 +8,7 @@ public final class CommandLineFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int exitCode;
-    private final transient Story story;
+    private final transient Details details;
 
     /// The details of a failure.
     ///
@@ -16,67 +16,68 @@ public final class CommandLineFailure extends RuntimeException {
     /// @param member the contacted member, `host:port`; null if the failure is not about one
     /// @param hint what to do; empty if the message says it
     /// @param mayHaveHappened whether the request may have been applied, or may still be
-    public record Story(
-            String code, @Nullable String member, String remedy, boolean mayHaveHappened) {
-        Story(String code) {
+    public record Details(
+            String code, @Nullable String member, String hint, boolean mayHaveHappened) {
+        Details(String code) {
             this(code, null, "", false);
         }
     }
 
     private CommandLineFailure(
-            int exitCode, String message, Story story, @Nullable Throwable cause) {
+            int exitCode, String message, Details details, @Nullable Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
-        this.story = story;
+        this.details = details;
     }
 
     /// A failure with an exit code of [ExitCode].
     public static CommandLineFailure of(
-            int exitCode, String message, Story story, @Nullable Throwable cause) {
-        return new CommandLineFailure(exitCode, message, story, cause);
+            int exitCode, String message, Details details, @Nullable Throwable cause) {
+        return new CommandLineFailure(exitCode, message, details, cause);
     }
 
     /// The request was not applied.
     public static CommandLineFailure failed(String message) {
-        return new CommandLineFailure(ExitCode.FAILED, message, new Story("failed"), null);
+        return new CommandLineFailure(ExitCode.FAILED, message, new Details("failed"), null);
     }
 
     /// The request was not applied, because of `cause`.
     public static CommandLineFailure failed(String message, Throwable cause) {
-        return new CommandLineFailure(ExitCode.FAILED, message, new Story("failed"), cause);
+        return new CommandLineFailure(ExitCode.FAILED, message, new Details("failed"), cause);
     }
 
     /// There is no such key.
     public static CommandLineFailure notFound(String message) {
-        return new CommandLineFailure(ExitCode.FAILED, message, new Story("not_found"), null);
+        return new CommandLineFailure(ExitCode.FAILED, message, new Details("not_found"), null);
     }
 
     /// The command line is invalid.
     public static CommandLineFailure usage(String message) {
-        return new CommandLineFailure(ExitCode.USAGE, message, new Story("usage"), null);
+        return new CommandLineFailure(ExitCode.USAGE, message, new Details("usage"), null);
     }
 
     /// No member could be reached.
     public static CommandLineFailure unreachable(String message) {
         return new CommandLineFailure(
-                ExitCode.UNREACHABLE, message, new Story("unreachable"), null);
+                ExitCode.UNREACHABLE, message, new Details("unreachable"), null);
     }
 
     /// Nothing was changed, and a retry may succeed.
-    public static CommandLineFailure notNow(String message) {
-        return new CommandLineFailure(ExitCode.NOT_NOW, message, new Story("unavailable"), null);
+    public static CommandLineFailure unavailable(String message) {
+        return new CommandLineFailure(
+                ExitCode.UNAVAILABLE, message, new Details("unavailable"), null);
     }
 
     /// This failure with a hint on what to do.
-    public CommandLineFailure remedy(String remedy) {
-        var told = new Story(story.code, story.member, remedy, story.mayHaveHappened);
-        return new CommandLineFailure(exitCode, "" + getMessage(), told, getCause());
+    public CommandLineFailure hint(String hint) {
+        var changed = new Details(details.code, details.member, hint, details.mayHaveHappened);
+        return new CommandLineFailure(exitCode, "" + getMessage(), changed, getCause());
     }
 
     /// This failure with the member that it concerns.
     public CommandLineFailure at(String member) {
-        var told = new Story(story.code, member, story.remedy, story.mayHaveHappened);
-        return new CommandLineFailure(exitCode, "" + getMessage(), told, getCause());
+        var changed = new Details(details.code, member, details.hint, details.mayHaveHappened);
+        return new CommandLineFailure(exitCode, "" + getMessage(), changed, getCause());
     }
 
     /// One of [ExitCode].
@@ -86,9 +87,9 @@ public final class CommandLineFailure extends RuntimeException {
 
     /// The message, the hint, and a warning if the request may have been applied.
     public String text() {
-        return Terminal.harmless("" + getMessage())
-                + (story.remedy.isEmpty() ? "" : "\n" + story.remedy)
-                + (story.mayHaveHappened
+        return Terminal.sanitize("" + getMessage())
+                + (details.hint.isEmpty() ? "" : "\n" + details.hint)
+                + (details.mayHaveHappened
                         ? "\nThe write may have been applied. Check before retrying."
                         : "");
     }
@@ -96,12 +97,12 @@ public final class CommandLineFailure extends RuntimeException {
     /// One JSON object on one line.
     public String json() {
         return Json.object()
-                .put("code", story.code)
+                .put("code", details.code)
                 .put("exit_code", exitCode)
                 .put("message", getMessage())
-                .put("member", story.member)
-                .put("hint", story.remedy)
-                .put("may_have_happened", story.mayHaveHappened)
+                .put("member", details.member)
+                .put("hint", details.hint)
+                .put("may_have_happened", details.mayHaveHappened)
                 .toString();
     }
 }

@@ -15,7 +15,7 @@ public final class ExitCode {
     public static final int UNREACHABLE = 3;
 
     /// Nothing was changed, and a retry may succeed: no leader, overloaded, or timed out.
-    public static final int NOT_NOW = 4;
+    public static final int UNAVAILABLE = 4;
 
     /// It is unknown whether the request was applied. Check before retrying.
     public static final int UNKNOWN = 5;

@@ -20,7 +20,7 @@ public enum OutputFormat {
     private static final List<String> NAMES = List.of("-o", "--output");
 
     /// Whether a command line requests JSON. Also works for an invalid command line.
-    public static boolean isJsonAskedFor(List<String> arguments) {
+    public static boolean isJsonRequested(List<String> arguments) {
         var end = arguments.indexOf("--");
         var options = end < 0 ? arguments : arguments.subList(0, end);
         for (var i = 0; i < options.size(); i++) {

@@ -15,10 +15,10 @@ public final class PasswordPrompt {
     ///
     /// @param prompt such as `Password for ann`
     /// @throws CommandLineFailure if there is none
-    public static String read(String whose) {
-        var console = Terminal.isThere() ? System.console() : null;
+    public static String read(String prompt) {
+        var console = Terminal.isInteractive() ? System.console() : null;
         if (console != null) {
-            var typed = console.readPassword("%s: ", whose);
+            var typed = console.readPassword("%s: ", prompt);
             if (typed != null && typed.length > 0) {
                 return new String(typed);
             }
@@ -30,7 +30,7 @@ public final class PasswordPrompt {
         }
         throw CommandLineFailure.usage(
                 ("%s is missing: type it, or pass it as the first line of standard" + " input")
-                        .formatted(whose));
+                        .formatted(prompt));
     }
 
     private static @Nullable String firstLine() {

@@ -22,22 +22,22 @@ public final class ProgressBar {
     private static final int BAR_CELLS = 24;
 
     private final PrintWriter err;
-    private final boolean isWatched;
+    private final boolean isTerminal;
     private final long silentNanos;
 
-    public ProgressBar(PrintWriter err, boolean isWatched) {
-        this(err, isWatched, SILENT_NANOS);
+    public ProgressBar(PrintWriter err, boolean isTerminal) {
+        this(err, isTerminal, SILENT_NANOS);
     }
 
     /// A progress bar on a command's stderr.
     public static ProgressBar to(PrintWriter err) {
-        return new ProgressBar(err, Terminal.isErrorWatched());
+        return new ProgressBar(err, Terminal.isErrorInteractive());
     }
 
     /// @param silentNanos nothing is shown before this time
-    ProgressBar(PrintWriter err, boolean isWatched, long silentNanos) {
+    ProgressBar(PrintWriter err, boolean isTerminal, long silentNanos) {
         this.err = err;
-        this.isWatched = isWatched;
+        this.isTerminal = isTerminal;
         this.silentNanos = silentNanos;
     }
 
@@ -86,16 +86,16 @@ public final class ProgressBar {
     /// @param step called repeatedly for the progress
     /// @throws ExecutionException if the future fails
     /// @throws CommandLineFailure if the thread is interrupted
-    public <T> T await(Future<T> answer, Supplier<Step> step) throws ExecutionException {
+    public <T> T await(Future<T> future, Supplier<Step> step) throws ExecutionException {
         var start = System.nanoTime();
         var isShown = false;
         try {
             while (true) {
                 try {
-                    return answer.get(FRAME_MILLIS, MILLISECONDS);
+                    return future.get(FRAME_MILLIS, MILLISECONDS);
                 } catch (TimeoutException _) {
                     var elapsed = System.nanoTime() - start;
-                    if (isWatched && elapsed >= silentNanos) {
+                    if (isTerminal && elapsed >= silentNanos) {
                         isShown = true;
                         show(step.get(), elapsed);
                     }

@@ -8,20 +8,20 @@ import java.util.stream.Stream;
 /// Detects whether the output is an interactive terminal.
 public final class Terminal {
     /// Set by the launcher, because the JVM cannot detect this for stderr.
-    private static final String ERROR_IS_WATCHED = "balsa.stderr.terminal";
+    private static final String STDERR_IS_TERMINAL = "balsa.stderr.terminal";
 
     private Terminal() {}
 
     /// Whether both stdin and stdout are a terminal. Since Java 25 there is no console without a
     /// terminal, which Error Prone does not know.
     @SuppressWarnings("SystemConsoleNull")
-    public static boolean isThere() {
+    public static boolean isInteractive() {
         var console = System.console();
         return console != null && console.isTerminal();
     }
 
     /// Escapes all control characters in untrusted text, except line breaks and tabs.
-    public static String harmless(String text) {
+    public static String sanitize(String text) {
         return Stream.of(text.split("\n", -1))
                 .map(line ->
                         Stream.of(line.split("\t", -1))
@@ -31,8 +31,8 @@ public final class Terminal {
     }
 
     /// Whether stderr is a terminal.
-    public static boolean isErrorWatched() {
-        var told = System.getProperty(ERROR_IS_WATCHED);
-        return told == null ? isThere() : told.equals("true");
+    public static boolean isErrorInteractive() {
+        var property = System.getProperty(STDERR_IS_TERMINAL);
+        return property == null ? isInteractive() : property.equals("true");
     }
 }

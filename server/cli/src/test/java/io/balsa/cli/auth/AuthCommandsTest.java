@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 class AuthCommandsTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private String endpoints = "";
 
     @Test
     void usersDoWhatTheirRolesPermit() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         does("user", "add", "root:secret");
         does("user", "grant-role", "root", "root");
         does("user", "add", "ann:word");

@@ -48,14 +48,14 @@ class BenchCommandTest {
     }
 
     @Test
-    void speaksTlsWhenToldWhomToBelieve(@TempDir Path folder) throws Exception {
+    void speaksTlsWhenToldWhomToBelieve(@TempDir Path directory) throws Exception {
         var authority = TestAuthority.named("ours");
-        var trusted = authority.write(folder.resolve("ca.pem")).toString();
-        var pair = authority.issue("server").write(folder, "server");
+        var trusted = authority.write(directory.resolve("ca.pem")).toString();
+        var issued = authority.issue("server").write(directory, "server");
         try (var secured =
                 new FakeEtcdServer(builder ->
                         builder.useTransportSecurity(
-                                pair.certificate().toFile(), pair.key().toFile()))) {
+                                issued.certificate().toFile(), issued.key().toFile()))) {
             var right = benchAt(secured, "--cacert", trusted);
             var wrong = benchAt(secured);
 

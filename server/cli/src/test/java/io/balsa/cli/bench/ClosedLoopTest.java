@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 
 class ClosedLoopTest {
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);
 
     @Test
     void keepsExactlyAsManyRequestsInFlightAsThereAreClients() throws Exception {
@@ -36,7 +36,7 @@ class ClosedLoopTest {
             assertThat(loop.awaitEnd(0)).isFalse();
             server.release();
 
-            assertThat(loop.awaitEnd(PATIENCE_NANOS)).isTrue();
+            assertThat(loop.awaitEnd(TIMEOUT_NANOS)).isTrue();
             assertThat(server.inFlightMax).hasValue(7);
             meter.lap();
             assertThat(meter.total().getTotalCount()).isEqualTo(100);
@@ -61,7 +61,7 @@ class ClosedLoopTest {
             loop.stop();
             server.release();
 
-            assertThat(loop.awaitEnd(PATIENCE_NANOS)).isTrue();
+            assertThat(loop.awaitEnd(TIMEOUT_NANOS)).isTrue();
             assertThat(server.puts).hasValue(4);
         }
     }
@@ -71,7 +71,7 @@ class ClosedLoopTest {
     }
 
     private static void awaitInFlight(FakeEtcdServer server, int count) {
-        var deadline = System.nanoTime() + PATIENCE_NANOS;
+        var deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (server.inFlight.get() < count) {
             assertThat(System.nanoTime()).as("still waiting").isLessThan(deadline);
             Thread.onSpinWait();

@@ -23,13 +23,13 @@ import java.util.concurrent.CompletableFuture;
 
 class ClusterCommandsTest {
     private static final long SILENCE_NANOS = SECONDS.toNanos(6);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
     void foundsAGroupAndLetsItGrowAndShrink() throws Exception {
-        var servers = group.threeUnbootstrapped();
+        var servers = cluster.threeUnbootstrapped();
         var first = TestCluster.endpoint(servers.getFirst());
 
         assertThat(ok("cluster init -e " + first).out())
@@ -57,7 +57,7 @@ class ClusterCommandsTest {
     /// A leader that was just elected has heard of nobody yet.
     @Test
     void takesNobodyForGoneRightAfterAnElection() throws Exception {
-        var all = TestCluster.endpoints(group.three());
+        var all = TestCluster.endpoints(cluster.three());
 
         for (var round = 1; round <= 6; round++) {
             ok("cluster transfer %d -e %s".formatted(round % 3 + 1, all));
@@ -66,7 +66,7 @@ class ClusterCommandsTest {
 
     @Test
     void foundsAGroupOfSeveralMembersAtOnce() throws Exception {
-        var servers = group.threeUnbootstrapped();
+        var servers = cluster.threeUnbootstrapped();
 
         ok(
                 "cluster init 1=%s 2=%s 3=%s -e %s"
@@ -82,11 +82,11 @@ class ClusterCommandsTest {
     /// Also where others are not there at all, as with the default endpoints.
     @Test
     void saysAtOnceHowMembersOfNoGroupGetOne() throws Exception {
-        var servers = group.threeUnbootstrapped();
+        var servers = cluster.threeUnbootstrapped();
         var first = TestCluster.endpoint(servers.getFirst());
 
         assertTimeout(
-                PATIENCE.dividedBy(2),
+                TIMEOUT.dividedBy(2),
                 () -> {
                     for (var command : List.of("put a 1", "get a", "cluster transfer 2")) {
                         for (var others : List.of(servers.get(1).clientAddress(), "127.0.0.1:1")) {
@@ -95,7 +95,7 @@ class ClusterCommandsTest {
                                             "%s --timeout %ds -e %s,%s"
                                                     .formatted(
                                                             command,
-                                                            PATIENCE.toSeconds(),
+                                                            TIMEOUT.toSeconds(),
                                                             first,
                                                             others)),
                                     "does not belong to a cluster",
@@ -107,7 +107,7 @@ class ClusterCommandsTest {
 
     @Test
     void handsLeadershipToWhomeverIsUpToDate() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var before = TestCluster.leader(servers);
 
         var outcome = ok("cluster transfer -o json -e " + TestCluster.endpoints(servers));
@@ -118,7 +118,7 @@ class ClusterCommandsTest {
 
     @Test
     void refusesWhatTheGroupRefusesAndSaysWhatToDo() throws Exception {
-        var one = TestCluster.endpoint(group.alone());
+        var one = TestCluster.endpoint(cluster.alone());
 
         failed(run("cluster init -e " + one), "belongs to", "shows its cluster");
         failed(run("cluster promote 9 -e " + one), "9", "lists the members");
@@ -130,7 +130,7 @@ class ClusterCommandsTest {
 
     @Test
     void doesNotRemoveOrHandOverWhereTheOthersAreDown() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         var others = TestCluster.without(leader, servers);
         var down = others.getFirst().state().member().value();
@@ -159,7 +159,7 @@ class ClusterCommandsTest {
 
     @Test
     void saysHowFarALearnerIsThatDoesNotCatchUp() throws Exception {
-        var one = TestCluster.endpoint(group.alone());
+        var one = TestCluster.endpoint(cluster.alone());
         var nobody = TestCluster.unusedEndpoint();
 
         var outcome =
@@ -177,7 +177,7 @@ class ClusterCommandsTest {
 
     @Test
     void saysThatNobodyLeadsWhenTheMajorityIsGone() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         for (var follower : TestCluster.without(leader, servers)) {
             follower.close();
@@ -187,7 +187,7 @@ class ClusterCommandsTest {
 
         for (var change :
                 List.of("transfer", "promote 2", "remove 2", "add-learner 4=127.0.0.1:1")) {
-            var outcome = runUntilHeard("cluster %s -e %s".formatted(change, last));
+            var outcome = runUntilReachable("cluster %s -e %s".formatted(change, last));
 
             assertThat(outcome.exitCode()).isEqualTo(4);
             assertThat(outcome.err())
@@ -197,7 +197,7 @@ class ClusterCommandsTest {
 
     /// The time is also all that the member has to say anything at all, which may take a busy
     /// machine longer than it takes to find that nobody leads.
-    private static Outcome runUntilHeard(String line) {
+    private static Outcome runUntilReachable(String line) {
         var outcome = run(line + " --timeout 500ms");
         for (var seconds = 2; seconds < 60 && outcome.exitCode() == UNREACHABLE; seconds *= 2) {
             outcome = run("%s --timeout %ds".formatted(line, seconds));
@@ -226,7 +226,7 @@ class ClusterCommandsTest {
 
     @Test
     void watchesLeadershipMoveAndMembersGo() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         TestCluster.awaitAllApplied(servers);
         var all = TestCluster.endpoints(servers);
 
@@ -243,7 +243,7 @@ class ClusterCommandsTest {
 
     @Test
     void watchShowsANewLeaderAndANewMemberUntilNobodyReads() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var all = TestCluster.endpoints(servers);
         var next = TestCluster.without(TestCluster.leader(servers), servers).getFirst();
         var id = next.state().member().value();

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class StatusCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
     void showsARowForEachMemberAndWhyOneDoesNotAnswer() throws Exception {
-        var up = TestCluster.endpoint(group.alone());
+        var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
         var outcome = CliRunner.run("cluster", "status", "-e", up + "," + down);
@@ -37,7 +37,7 @@ class StatusCommandTest {
 
     @Test
     void printsJsonForPrograms() throws Exception {
-        var up = TestCluster.endpoint(group.alone());
+        var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
         var json = Json.parse(CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
@@ -51,7 +51,7 @@ class StatusCommandTest {
 
     @Test
     void endsWithZeroWhenAllAreThereAndOneLeads() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         TestCluster.leader(servers);
         var all = TestCluster.endpoints(servers);
         TestCluster.await(

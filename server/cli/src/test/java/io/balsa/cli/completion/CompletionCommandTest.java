@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 class CompletionCommandTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void completesCommandsOptionsAndValues() throws Exception {
@@ -36,7 +36,7 @@ class CompletionCommandTest {
     private String completed(String... words) throws Exception {
         var script =
                 Files.writeString(
-                        folder.resolve("script"), CliRunner.run("completion", "bash").out());
+                        directory.resolve("script"), CliRunner.run("completion", "bash").out());
         var line =
                 "source %s; COMP_WORDS=(%s); COMP_CWORD=%d; _complete_balsa; echo ${COMPREPLY[@]}"
                         .formatted(script, String.join(" ", words), words.length - 1);

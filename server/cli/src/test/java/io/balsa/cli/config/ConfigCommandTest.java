@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 class ConfigCommandTest {
     private static final Path EXAMPLE = Path.of("../../config.toml.example");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void printsTheExampleOfTheRepository() throws Exception {
@@ -44,13 +44,13 @@ class ConfigCommandTest {
         var said = ConfigReader.read("example", withoutPeers + rest, Overrides.none());
 
         var alone = Overrides.of(Map.of("cluster.bootstrap", "true"));
-        for (var told : ConfigReader.read(null, alone).settings()) {
-            if (!told.value().isEmpty()) {
+        for (var setting : ConfigReader.read(null, alone).settings()) {
+            if (!setting.value().isEmpty()) {
                 assertThat(said.settings())
                         .extracting(EffectiveSetting::key, EffectiveSetting::value)
-                        .contains(tuple(told.key(), told.value()));
+                        .contains(tuple(setting.key(), setting.value()));
             }
-            assertThat(all).contains("\n", told.key().replaceFirst(".*\\.", "") + " = ");
+            assertThat(all).contains("\n", setting.key().replaceFirst(".*\\.", "") + " = ");
         }
     }
 
@@ -58,8 +58,8 @@ class ConfigCommandTest {
     void theDocumentListsEveryKeyWithItsDefaultAndItsVariable() throws Exception {
         var rows =
                 Files.readString(Path.of("../../docs/operate/configuration.md")).lines().toList();
-        for (var told : ConfigReader.read(null, Overrides.none()).settings()) {
-            var key = told.key();
+        for (var setting : ConfigReader.read(null, Overrides.none()).settings()) {
+            var key = setting.key();
             var row = rows.stream().filter(line -> line.startsWith("| `" + key + "` |")).toList();
 
             assertThat(row).as(key).hasSize(1);
@@ -67,9 +67,9 @@ class ConfigCommandTest {
             assertThat(row.getFirst()).contains(variable);
             assertThat(row.getFirst())
                     .containsPattern(
-                            told.value().isEmpty()
+                            setting.value().isEmpty()
                                     ? "\\| none \\|"
-                                    : Pattern.quote("`" + told.value() + "`")
+                                    : Pattern.quote("`" + setting.value() + "`")
                                             + "|\\| (as|twice) `");
         }
     }
@@ -112,7 +112,7 @@ class ConfigCommandTest {
                 .extracting(EffectiveSetting::key, EffectiveSetting::value)
                 .containsExactlyElementsOf(
                         first.settings().stream()
-                                .map(told -> tuple(told.key(), told.value()))
+                                .map(setting -> tuple(setting.key(), setting.value()))
                                 .toList());
     }
 
@@ -146,7 +146,7 @@ class ConfigCommandTest {
     }
 
     private String file(String text) throws IOException {
-        var file = folder.resolve("balsa.toml");
+        var file = directory.resolve("balsa.toml");
         Files.writeString(file, text);
         return file.toString();
     }

@@ -31,15 +31,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 class DataCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private String data = "";
 
     @BeforeEach
     void writeSomething() throws Exception {
-        data = folder.resolve("data").toString();
+        data = directory.resolve("data").toString();
         var server = start("segmented");
         var address = TestCluster.endpoint(server);
         TestCluster.await(() -> TestCluster.leads(server));
@@ -67,7 +67,7 @@ class DataCommandTest {
                         engine,
                         "storage.log",
                         log);
-        return group.keep(Server.start(ConfigReader.withoutFile(settings)));
+        return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 
     private void flipABit() throws IOException {
@@ -105,7 +105,7 @@ class DataCommandTest {
 
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(verified.out()).contains("corrupt:  0000000001.log, offset 512: ");
+        assertThat(verified.out()).contains("corrupt: 0000000001.log, offset 512: ");
         assertThat(verified.err()).contains("it recovers the data from them");
 
         assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
@@ -129,11 +129,11 @@ class DataCommandTest {
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.out())
                 .contains(
-                        "corrupt:  0000000001.log, offset 512: ",
-                        "corrupt:  " + files.get(0).getFileName() + ": block 0 ",
-                        "corrupt:  " + files.get(0).getFileName() + ": block 2 ",
-                        "corrupt:  " + files.get(1).getFileName(),
-                        "intact:  " + files.get(2).getFileName(),
+                        "corrupt: 0000000001.log, offset 512: ",
+                        "corrupt: " + files.get(0).getFileName() + ": block 0 ",
+                        "corrupt: " + files.get(0).getFileName() + ": block 2 ",
+                        "corrupt: " + files.get(1).getFileName(),
+                        "intact: " + files.get(2).getFileName(),
                         files.get(4).getFileName() + ": the snapshot that this delta follows");
     }
 
@@ -178,7 +178,7 @@ class DataCommandTest {
         Files.writeString(Path.of(data, "log-rocksdb", "database", "CURRENT"), "damaged");
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(verified.err()).contains("corrupt:  the RocksDB log: CURRENT");
+        assertThat(verified.err()).contains("corrupt: the RocksDB log: CURRENT");
         assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
         assertThat(CliRunner.run("data", "verify", data).exitCode()).isEqualTo(ExitCode.OK);
     }
@@ -186,7 +186,7 @@ class DataCommandTest {
     /// There was no snapshot yet, so every key is in the log alone.
     @Test
     void savesWhatIsInTheLog() throws IOException {
-        var file = folder.resolve("saved.db");
+        var file = directory.resolve("saved.db");
         var saved = CliRunner.run("data", "snapshot", data, file.toString());
 
         assertThat(saved.exitCode()).as(saved.err()).isEqualTo(ExitCode.OK);
@@ -199,23 +199,24 @@ class DataCommandTest {
     void savesAMemberWithPairsOnDiskAndLeavesNothingElse() throws Exception {
         start("segmented", "rocksdb").close();
 
-        var saved = CliRunner.run("data", "snapshot", data, folder.resolve("saved.db").toString());
+        var saved =
+                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
 
         assertThat(saved.out()).as(saved.err()).contains("1 key");
-        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
     }
 
     @Test
     void savesNothingOfAMemberThatWasWiped() throws IOException {
         FileDisk.deleteDirectory(Path.of(data, "log"));
         FileDisk.deleteDirectory(Path.of(data, "snapshots"));
-        var file = folder.resolve("saved.db").toString();
+        var file = directory.resolve("saved.db").toString();
 
         assertThat(CliRunner.run("data", "snapshot", data, file).err())
                 .contains("may lack committed writes");
         assertThat(CliRunner.run("data", "snapshot", data, file, "--allow-incomplete").err())
                 .contains("has no data");
-        assertThat(folder.toFile().list()).containsExactly("data");
+        assertThat(directory.toFile().list()).containsExactly("data");
     }
 
     @Test
@@ -223,10 +224,11 @@ class DataCommandTest {
         flipABit();
         assertThat(CliRunner.run("data", "repair", data).exitCode()).isZero();
 
-        var saved = CliRunner.run("data", "snapshot", data, folder.resolve("saved.db").toString());
+        var saved =
+                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
 
         assertThat(saved.err()).contains("may lack committed writes");
-        assertThat(folder.toFile().list()).containsExactly("data");
+        assertThat(directory.toFile().list()).containsExactly("data");
     }
 
     @Test
@@ -239,16 +241,16 @@ class DataCommandTest {
 
     @Test
     void refusesAFolderOfSomethingElse() throws IOException {
-        refuses(folder.toString(), "no data directory");
-        refuses(folder.resolve("nowhere").toString(), "there is no such folder");
-        refuses(Path.of(data, "FORMAT").toString(), "it is a file");
+        assertRejected(directory.toString(), "no data directory");
+        assertRejected(directory.resolve("nowhere").toString(), "there is no such folder");
+        assertRejected(Path.of(data, "FORMAT").toString(), "it is a file");
 
         Files.writeString(Path.of(data, "FORMAT"), "damaged");
-        refuses(data, "FORMAT");
+        assertRejected(data, "FORMAT");
     }
 
-    private static void refuses(String folder, String why) {
-        var outcome = CliRunner.run("data", "verify", folder);
+    private static void assertRejected(String directory, String why) {
+        var outcome = CliRunner.run("data", "verify", directory);
         assertThat(outcome.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(outcome.err()).contains(why);
     }

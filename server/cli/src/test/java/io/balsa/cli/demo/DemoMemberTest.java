@@ -45,7 +45,7 @@ class DemoMemberTest {
         var text = member.configurationText(members);
         var others =
                 Map.of("NODE_ID", "9", "LISTEN_ADDR", "h:1", "DATA_DIR", "d", "HTTP_PORT", "1");
-        var told = Overrides.none().variables(others);
+        var overrides = Overrides.none().variables(others);
         for (var option :
                 Map.of(
                                 "--node-id", "node.node_id",
@@ -54,10 +54,10 @@ class DemoMemberTest {
                                 "--http-port", "http.port")
                         .entrySet()) {
             var value = options.get(options.indexOf(option.getKey()) + 1);
-            told.option(option.getKey(), option.getValue(), value);
+            overrides.option(option.getKey(), option.getValue(), value);
         }
 
-        assertThat(ConfigReader.read("balsa.toml", text, told).config())
+        assertThat(ConfigReader.read("balsa.toml", text, overrides).config())
                 .isEqualTo(ConfigReader.parse("balsa.toml", text, Map.of()));
     }
 }

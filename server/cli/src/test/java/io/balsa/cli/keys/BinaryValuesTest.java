@@ -18,7 +18,7 @@ import java.util.List;
 /// Checks that values of any bytes pass through the command unchanged. Runs processes without a
 /// language setting.
 class BinaryValuesTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private String endpoint = "";
 
@@ -26,7 +26,7 @@ class BinaryValuesTest {
 
     @BeforeEach
     void start() throws Exception {
-        endpoint = TestCluster.endpoint(group.alone());
+        endpoint = TestCluster.endpoint(cluster.alone());
     }
 
     @Test
@@ -44,10 +44,10 @@ class BinaryValuesTest {
 
     @Test
     void whatWouldBeStoredAsSomethingElseIsRefused() throws Exception {
-        var refused = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
+        var rejected = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
 
-        assertThat(refused.exitCode()).isEqualTo(2);
-        assertThat(refused.out().toStringUtf8()).contains("LC_ALL=C.UTF-8");
+        assertThat(rejected.exitCode()).isEqualTo(2);
+        assertThat(rejected.out().toStringUtf8()).contains("LC_ALL=C.UTF-8");
     }
 
     /// @param arguments words of a shell, which can contain any bytes, whatever the language of

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 class KeyCommandsTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private String endpoint = "";
 
     @BeforeEach
     void start() throws Exception {
-        endpoint = TestCluster.endpoint(group.alone());
+        endpoint = TestCluster.endpoint(cluster.alone());
     }
 
     @Test
@@ -281,7 +281,7 @@ class KeyCommandsTest {
 
     @Test
     void saysWhetherAWriteMayHaveHappenedWhenTheMajorityIsGone() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         for (var follower : TestCluster.without(leader, servers)) {
             follower.close();

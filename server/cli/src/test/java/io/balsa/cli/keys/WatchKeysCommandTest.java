@@ -25,11 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class WatchKeysCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
     void showsTheChangesOfKeysFromARevisionOn() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(cluster.alone());
         write(endpoint);
 
         var simple = watch(endpoint, "a/", "--prefix", "--revision", "2", "--changes", "3");
@@ -49,7 +49,7 @@ class WatchKeysCommandTest {
 
     @Test
     void showsWhatIsThereNowAndThenEveryChange() throws Exception {
-        var endpoint = TestCluster.endpoint(group.alone());
+        var endpoint = TestCluster.endpoint(cluster.alone());
         write(endpoint);
         var out = new StringWriter();
         var watch =
@@ -67,7 +67,7 @@ class WatchKeysCommandTest {
                                 "-e",
                                 endpoint));
         TestCluster.await(() -> out.toString().equals("put\tb\tx\n"));
-        try (var client = patient(endpoint)) {
+        try (var client = withLongTimeouts(endpoint)) {
             client.keys().put("a/1", "z");
         }
 
@@ -78,7 +78,7 @@ class WatchKeysCommandTest {
     }
 
     private static void write(String endpoint) {
-        try (var client = patient(endpoint)) {
+        try (var client = withLongTimeouts(endpoint)) {
             client.keys().put("a/1", "x");
             client.keys().put("b", "x");
             client.keys().put("a/1", "y");
@@ -94,9 +94,9 @@ class WatchKeysCommandTest {
 
     @Test
     void saysThatWhatItWouldHaveToShowIsCompacted() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var endpoint = TestCluster.endpoint(server);
-        try (var client = patient(endpoint)) {
+        try (var client = withLongTimeouts(endpoint)) {
             client.keys().put("a", "x");
             client.keys().put("a", "y");
         }
@@ -116,9 +116,9 @@ class WatchKeysCommandTest {
 
     @Test
     void goesOnWhenTheMemberThatItAskedIsLost() throws Exception {
-        var servers = group.three();
+        var servers = cluster.three();
         var endpoints = TestCluster.endpoints(servers);
-        try (var client = patient(endpoints.split(","))) {
+        try (var client = withLongTimeouts(endpoints.split(","))) {
             client.keys().put("a", "1");
             var out = new StringWriter();
             var watch =
@@ -144,7 +144,7 @@ class WatchKeysCommandTest {
     }
 
     /// Of a client that waits for as long as it takes on a busy machine.
-    private static BalsaClient patient(String... endpoints) {
+    private static BalsaClient withLongTimeouts(String... endpoints) {
         return BalsaClient.of(
                 ClientOptions.of(endpoints)
                         .withTimeout(Duration.ofMinutes(1))

@@ -17,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class LeaseCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private String endpoints = "";
 
     @Test
     void grantsShowsAndRevokesLeasesInTheWordsOfEtcdctl() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         var granted = run("lease", "grant", "600");
         assertThat(granted.out()).matches("lease [0-9a-f]{16} granted with TTL\\(600s\\)\n");
         var id = granted.out().split(" ", 3)[1];
@@ -48,7 +48,7 @@ class LeaseCommandTest {
 
     @Test
     void pairsShowTheirLeaseInJson() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         var id = run("lease", "grant", "10m").out().split(" ", 3)[1];
         var shown = "\"lease\" : \"%s\"".formatted(id);
 
@@ -63,7 +63,7 @@ class LeaseCommandTest {
 
     @Test
     void printsForPrograms() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         var granted = run("lease", "grant", "600500ms", "-o", "json").out();
         assertThat(granted).contains("\"ttl_ms\" : 600500");
         var id = granted.split("\"", 5)[3];
@@ -78,7 +78,7 @@ class LeaseCommandTest {
 
     @Test
     void renewsALeaseUntilItIsLost() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         var id = run("lease", "grant", "12").out().split(" ", 3)[1];
         var out = new StringWriter();
         var renewing =
@@ -93,7 +93,7 @@ class LeaseCommandTest {
 
     @Test
     void aLeaseEndsWithTheCommandThatItWasKeptFor() throws Exception {
-        endpoints = TestCluster.endpoint(group.alone());
+        endpoints = TestCluster.endpoint(cluster.alone());
         var id = run("lease", "grant", "10m").out().split(" ", 3)[1];
         run("put", "a", "1", "--lease", id);
         var keepAlive = List.of("lease", "keep-alive", id, "--timeout", "60s", "-e", endpoints);

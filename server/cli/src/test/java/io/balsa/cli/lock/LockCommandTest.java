@@ -35,7 +35,7 @@ class LockCommandTest {
                     System.getProperty("java.class.path"),
                     "io.balsa.cli.Main");
 
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private final List<Process> processes = new ArrayList<>();
 
@@ -49,7 +49,7 @@ class LockCommandTest {
 
     @Test
     void theCommandGetsItsTokenAndItsExitCodeComesBack() throws Exception {
-        var members = TestCluster.endpoint(group.alone());
+        var members = TestCluster.endpoint(cluster.alone());
 
         assertThat(run(members, "lock", "a", "--", "sh", "-c", "exit $BALSA_FENCING_TOKEN"))
                 .isEqualTo(new Outcome(2, "", ""));
@@ -59,7 +59,7 @@ class LockCommandTest {
 
     @Test
     void aSignalEndsTheCommandBeforeOthersGetTheLock() throws Exception {
-        var members = TestCluster.endpoint(group.alone());
+        var members = TestCluster.endpoint(cluster.alone());
         var script = "trap 'echo ending; exit 7' TERM; echo started; while :; do sleep 0.1; done";
         var first = start(members, "lock", "a", "--ttl", "10m", "--", "sh", "-c", script);
         var output = first.inputReader(UTF_8);
@@ -77,7 +77,7 @@ class LockCommandTest {
 
     @Test
     void theCommandEndsWhenTheLockIsLost() throws Exception {
-        var server = group.alone();
+        var server = cluster.alone();
         var members = TestCluster.endpoint(server);
         var script = "echo started; sleep 1000";
         var process = start(members, "lock", "a", "--ttl", "3s", "--", "sh", "-c", script);
@@ -92,7 +92,7 @@ class LockCommandTest {
 
     @Test
     void theNextCandidateLeadsWhenTheLeaderEnds() throws Exception {
-        var members = TestCluster.endpoint(group.alone());
+        var members = TestCluster.endpoint(cluster.alone());
         assertThat(run(members, "elect", "e").exitCode()).isEqualTo(1);
         var first = start(members, "elect", "e", "one", "--ttl", "10m");
         await(first.inputReader(UTF_8), "leads e, fencing token ");
@@ -108,8 +108,8 @@ class LockCommandTest {
 
     @Test
     void aValueThatIsNoTextIsShownInBase64() throws Exception {
-        var members = TestCluster.endpoint(group.alone());
-        var client = group.keep(BalsaClient.of(members));
+        var members = TestCluster.endpoint(cluster.alone());
+        var client = cluster.keep(BalsaClient.of(members));
         client.keys().put(ByteString.copyFromUtf8("e/1"), ByteString.fromHex("ff00"));
 
         assertThat(run(members, "elect", "e").out()).isEqualTo("base64:/wA=\n");
@@ -119,7 +119,7 @@ class LockCommandTest {
 
     @Test
     void theCommandCanWriteForAsLongAsTheLockIsHeld() throws Exception {
-        var members = TestCluster.endpoint(group.alone());
+        var members = TestCluster.endpoint(cluster.alone());
         var write = " \"$@\" cas k 1 --if-lock-held --timeout 60s -e " + members;
         var arguments =
                 new ArrayList<>(

@@ -20,14 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 class SecurityOptionsTest {
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @BeforeEach
     void writeFiles() throws IOException {
         var authority = TestAuthority.named("ours");
-        authority.write(folder.resolve("ca.pem"));
-        authority.issue("client").write(folder, "client");
-        Files.writeString(folder.resolve("token"), "0123456789abcdef\n");
+        authority.write(directory.resolve("ca.pem"));
+        authority.issue("client").write(directory, "client");
+        Files.writeString(directory.resolve("token"), "0123456789abcdef\n");
     }
 
     @Test
@@ -42,10 +42,10 @@ class SecurityOptionsTest {
     void takesEtcdctlsOptions() {
         var options =
                 read(
-                                "--cacert=" + folder.resolve("ca.pem"),
-                                "--cert=" + folder.resolve("client.pem"),
-                                "--key=" + folder.resolve("client-key.pem"),
-                                "--admin-token-file=" + folder.resolve("token"))
+                                "--cacert=" + directory.resolve("ca.pem"),
+                                "--cert=" + directory.resolve("client.pem"),
+                                "--key=" + directory.resolve("client-key.pem"),
+                                "--admin-token-file=" + directory.resolve("token"))
                         .clientOptions(Duration.ofSeconds(1));
 
         assertThat(options.security())
@@ -59,22 +59,22 @@ class SecurityOptionsTest {
     void saysWhatIsMissing() {
         expect("--cert and --key must be given together", "--cert=a");
         expect("--cert needs --cacert", "--cert=a", "--key=b");
-        expect("nowhere.pem does not exist", "--cacert=" + folder.resolve("nowhere.pem"));
-        expect("cannot read a token from", "--admin-token-file=" + folder.resolve("nowhere"));
+        expect("nowhere.pem does not exist", "--cacert=" + directory.resolve("nowhere.pem"));
+        expect("cannot read a token from", "--admin-token-file=" + directory.resolve("nowhere"));
     }
 
-    private static void expect(String words, String... told) {
-        var options = read(told);
+    private static void expect(String words, String... arguments) {
+        var options = read(arguments);
 
         assertThatThrownBy(() -> options.clientOptions(Duration.ofSeconds(1)))
                 .isInstanceOf(CommandLineFailure.class)
                 .hasMessageContaining(words);
     }
 
-    private static ConnectionOptions read(String... told) {
+    private static ConnectionOptions read(String... arguments) {
         var options = new ConnectionOptions();
         new CommandLine(CommandLine.Model.CommandSpec.create().addMixin("o", spec(options)))
-                .parseArgs(told);
+                .parseArgs(arguments);
         return options;
     }
 

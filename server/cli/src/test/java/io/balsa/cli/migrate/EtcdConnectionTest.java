@@ -16,11 +16,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.List;
 
 class EtcdConnectionTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
     void logsInAtTheNextMemberIfTheFirstIsDown() throws Exception {
-        var address = TestCluster.endpoint(group.alone());
+        var address = TestCluster.endpoint(cluster.alone());
         for (var command :
                 List.of("user add root:secret", "user grant-role root root", "auth enable")) {
             var outcome = CliRunner.run((command + " -e " + address).split(" "));

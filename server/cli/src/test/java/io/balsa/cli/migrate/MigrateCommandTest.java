@@ -20,24 +20,24 @@ import java.util.Map;
 /// Moves from a server with etcd's API, which is Balsa here.
 /// `tests/compatibility/etcdctl/migrate.sh` does it with etcd.
 class MigrateCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private String old = "";
     private String target = "";
 
     @BeforeEach
     void beginWithASnapshot() throws Exception {
-        old = TestCluster.endpoint(group.alone());
+        old = TestCluster.endpoint(cluster.alone());
         run("put", "a", "1", "-e", old);
         var lease = run("lease", "grant", "1h", "-e", old, "-o", "json");
         run("put", "leased", "1", "--lease", field("lease", lease), "-e", old);
-        var file = folder.resolve("saved").toString();
+        var file = directory.resolve("saved").toString();
         run("snapshot", "save", file, "-e", old);
         var settings =
                 Map.of(
-                        "node.data_dir", folder.resolve("new").toString(),
+                        "node.data_dir", directory.resolve("new").toString(),
                         "node.listen_addr", "127.0.0.1:0",
                         "http.listen_addr", "127.0.0.1:0",
                         "cluster.name", "new");
@@ -53,7 +53,9 @@ class MigrateCommandTest {
                                 "1h"));
         settings.forEach((key, value) -> restore.addAll(List.of("--set", key + "=" + value)));
         run(restore.toArray(String[]::new));
-        target = TestCluster.endpoint(group.keep(Server.start(ConfigReader.withoutFile(settings))));
+        target =
+                TestCluster.endpoint(
+                        cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
     }
 
     @Test

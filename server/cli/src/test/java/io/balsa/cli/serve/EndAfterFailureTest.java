@@ -19,7 +19,7 @@ import java.nio.file.Path;
 /// supervisor restarts it.
 @EnabledOnOs(OS.LINUX)
 class EndAfterFailureTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// An unfinished request delays its end by some seconds.
     @Test
@@ -43,7 +43,7 @@ class EndAfterFailureTest {
         try (var member = start()) {
             var client = member.await("clients at ([^ ,]+)").group(1);
             member.await("leads");
-            member.block(Files.writeString(folder.resolve("lines"), "\n".repeat(1 << 20)));
+            member.block(Files.writeString(directory.resolve("lines"), "\n".repeat(1 << 20)));
 
             try (var _ = loseTheDisk(member, client)) {
                 assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -54,7 +54,7 @@ class EndAfterFailureTest {
     private ServeProcess start() throws Exception {
         return ServeProcess.start(
                 "--data-dir",
-                folder.resolve("data").toString(),
+                directory.resolve("data").toString(),
                 "--listen-addr",
                 "127.0.0.1:0",
                 "--set",

@@ -26,7 +26,7 @@ class EtcdCommandTest {
     private static final String THREE =
             "--initial-cluster=m3=http://10.0.0.3:2380,m1=http://10.0.0.1:2380,m2=http://b:2381";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static EtcdSettings settings(String... arguments) {
         return EtcdSettings.of(EtcdFlags.of(List.of(arguments), Map.of()));
@@ -78,7 +78,7 @@ class EtcdCommandTest {
 
         var file =
                 Files.writeString(
-                        folder.resolve("etcd.yml"),
+                        directory.resolve("etcd.yml"),
                         """
                         name: b
                         log-outputs: [stderr]
@@ -124,7 +124,7 @@ class EtcdCommandTest {
         try (var member =
                 ServeProcess.of(
                         "etcd",
-                        "--data-dir=" + folder.resolve("data"),
+                        "--data-dir=" + directory.resolve("data"),
                         "--listen-peer-urls=http://127.0.0.1:0",
                         "--listen-client-urls=http://127.0.0.1:0")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
@@ -145,7 +145,7 @@ class EtcdCommandTest {
         try (var member =
                 ServeProcess.of(
                         "etcd",
-                        "--data-dir=" + folder.resolve("data"),
+                        "--data-dir=" + directory.resolve("data"),
                         "--listen-peer-urls=http://127.0.0.1:0",
                         "--listen-client-urls=" + urls)) {
             member.await("ready to serve client requests");
@@ -164,11 +164,11 @@ class EtcdCommandTest {
                 ServeProcess.of(
                         "etcd",
                         "--auto-tls",
-                        "--data-dir=" + folder.resolve("data"),
+                        "--data-dir=" + directory.resolve("data"),
                         "--listen-peer-urls=http://127.0.0.1:0",
                         "--listen-client-urls=https://127.0.0.1:0")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            var trusted = folder.resolve("data-tls").resolve("cert.pem").toString();
+            var trusted = directory.resolve("data-tls").resolve("cert.pem").toString();
 
             assertThat(CliRunner.run("put", "-e", client, "a", "b").exitCode()).isNotZero();
             assertThat(CliRunner.run("put", "-e", client, "--cacert", trusted, "a", "b").exitCode())
@@ -178,10 +178,10 @@ class EtcdCommandTest {
 
     @Test
     void keepsItsCertificate() throws Exception {
-        var made = SelfSignedCertificate.in(folder, List.of("localhost"));
+        var made = SelfSignedCertificate.in(directory, List.of("localhost"));
         var content = Files.readString(made.certificate());
 
-        assertThat(SelfSignedCertificate.in(folder, List.of("localhost"))).isEqualTo(made);
+        assertThat(SelfSignedCertificate.in(directory, List.of("localhost"))).isEqualTo(made);
         assertThat(made.certificate()).hasContent(content);
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 class EtcdSecurityTest {
     private static final String TLS = "--listen-client-urls=https://a:1 --cert-file=c --key-file=k";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static Map<String, String> settings(String arguments) {
         return EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of())).values();
@@ -122,7 +122,7 @@ class EtcdSecurityTest {
                 "client-transport-security: {allowed-hostname: [a]}",
             })
     void refusesTheSameAsAListInTheFile(String yaml) throws IOException {
-        var file = Files.writeString(folder.resolve("etcd.yml"), yaml);
+        var file = Files.writeString(directory.resolve("etcd.yml"), yaml);
 
         assertThatThrownBy(() -> settings("--config-file=" + file))
                 .hasMessageContaining("not supported");

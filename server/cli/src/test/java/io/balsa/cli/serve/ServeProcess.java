@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// `balsa serve` as a separate process, with its output. It ends with the test, however the test
 /// ends.
 final class ServeProcess implements AutoCloseable {
-    private static final long PATIENCE_NANOS = SECONDS.toNanos(120);
+    private static final long TIMEOUT_NANOS = SECONDS.toNanos(120);
 
     private final Process process;
     private final List<String> lines = new ArrayList<>();
@@ -84,7 +84,7 @@ final class ServeProcess implements AutoCloseable {
 
     private synchronized String await(Predicate<String> isIt, String what)
             throws InterruptedException {
-        var deadline = System.nanoTime() + PATIENCE_NANOS;
+        var deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {
             var found = lines.stream().filter(isIt).findFirst();
             if (found.isPresent()) {
@@ -126,19 +126,19 @@ final class ServeProcess implements AutoCloseable {
     }
 
     /// Asks the process to end (SIGTERM).
-    void askToEnd() {
+    void sendSigterm() {
         process.destroy();
     }
 
     /// Asks the process to end, and returns its whole output.
     List<String> terminate() throws InterruptedException {
-        askToEnd();
+        sendSigterm();
         return all();
     }
 
     /// All lines, after the process has ended.
     synchronized List<String> all() throws InterruptedException {
-        var deadline = System.nanoTime() + PATIENCE_NANOS;
+        var deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (!hasEnded) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("it does not end: " + lines);

@@ -22,24 +22,24 @@ import java.util.List;
 class ServeTest {
     private static final String ANY = "127.0.0.1:0";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// Includes lines of libraries, such as the warning that no trace collector answers. The
     /// certificates and the token are checked before logging is configured.
     @Test
     void logsOneJsonObjectOnEachLine() throws Exception {
         var authority = TestAuthority.named("ours");
-        var trusted = authority.write(folder.resolve("ca.pem")).toString();
-        var pair = authority.issue("member").write(folder, "member");
-        var token = Files.writeString(folder.resolve("token"), "0123456789abcdef");
+        var trusted = authority.write(directory.resolve("ca.pem")).toString();
+        var issued = authority.issue("member").write(directory, "member");
+        var token = Files.writeString(directory.resolve("token"), "0123456789abcdef");
         try (var member =
                 alone(
                         "a",
                         "--set=logging.format=json",
                         "--set=tracing.enabled=true",
                         "--set=tracing.endpoint=http://127.0.0.1:1/v1/traces",
-                        "--set=tls.cert_file=" + pair.certificate(),
-                        "--set=tls.key_file=" + pair.key(),
+                        "--set=tls.cert_file=" + issued.certificate(),
+                        "--set=tls.key_file=" + issued.key(),
                         "--set=tls.trusted_ca_file=" + trusted,
                         "--set=admin.token_file=" + token)) {
             var client = member.await("clients at ([^ ,]+)").group(1);
@@ -105,7 +105,7 @@ class ServeTest {
     @Test
     void saysAllThatIsMissingAndEndsWithOne() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var file = Files.createFile(folder.resolve("file"));
+            var file = Files.createFile(directory.resolve("file"));
             try (var member = serve("file", "127.0.0.1:" + taken.getLocalPort())) {
                 assertThat(member.all())
                         .anyMatch(line -> line.contains("cannot use the data directory " + file))
@@ -124,7 +124,7 @@ class ServeTest {
                 new ArrayList<>(
                         List.of(
                                 "--data-dir",
-                                folder.resolve(data).toString(),
+                                directory.resolve(data).toString(),
                                 "--listen-addr",
                                 listen,
                                 "--set",

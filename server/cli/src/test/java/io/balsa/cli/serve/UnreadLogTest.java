@@ -21,7 +21,7 @@ import java.nio.file.Path;
 class UnreadLogTest {
     private static final int CONNECTIONS = 20;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// At this level, the threads of the client port log each connection that is lost.
     @Test
@@ -29,7 +29,7 @@ class UnreadLogTest {
         try (var member = start("--log-level=debug")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
             member.await("leads");
-            member.block(Files.writeString(folder.resolve("lines"), "\n".repeat(1 << 20)));
+            member.block(Files.writeString(directory.resolve("lines"), "\n".repeat(1 << 20)));
 
             for (var i = 0; i < CONNECTIONS; i++) {
                 loseConnection(client);
@@ -37,7 +37,7 @@ class UnreadLogTest {
 
             assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
             assertThat(CliRunner.run("get", "-e", client, "key").out()).contains("value");
-            member.askToEnd();
+            member.sendSigterm();
             assertThat(member.exitCode()).isZero();
         }
     }
@@ -45,7 +45,7 @@ class UnreadLogTest {
     private ServeProcess start(String option) throws IOException {
         return ServeProcess.start(
                 option,
-                "--data-dir=" + folder.resolve("data"),
+                "--data-dir=" + directory.resolve("data"),
                 "--listen-addr=127.0.0.1:0",
                 "--set=http.listen_addr=127.0.0.1:0",
                 "--set=cluster.bootstrap=true");

@@ -29,16 +29,16 @@ import java.util.List;
 import java.util.Map;
 
 class SnapshotCommandTest {
-    @RegisterExtension final TestCluster group = new TestCluster();
+    @RegisterExtension final TestCluster cluster = new TestCluster();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void threeMembersBeginWithWhatAnotherClusterHad() throws Exception {
-        var old = TestCluster.endpoint(group.alone());
+        var old = TestCluster.endpoint(cluster.alone());
         run("put", "a", "1", "-e", old);
         run("put", "a", "2", "-e", old);
-        var file = folder.resolve("saved").toString();
+        var file = directory.resolve("saved").toString();
         assertThat(run("snapshot", "save", file, "-e", old)).startsWith("revision 3, 1 keys, 0 ");
         assertThat(run("snapshot", "status", file)).startsWith("revision 3, 1 keys, 0 leases, ");
         run("put", "a", "later", "-e", old);
@@ -48,7 +48,7 @@ class SnapshotCommandTest {
             var command = new ArrayList<>(List.of("snapshot", "restore", file));
             settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
             assertThat(run(command.toArray(String[]::new))).endsWith(", at revision 1000000003\n");
-            members.add(group.keep(Server.start(ConfigReader.withoutFile(settings))));
+            members.add(cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
         }
 
         var restored = TestCluster.endpoints(members);
@@ -71,7 +71,7 @@ class SnapshotCommandTest {
             var settings = new HashMap<String, String>();
             settings.put("node.node_id", "" + id);
             settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
-            settings.put("node.data_dir", folder.resolve("" + id).toString());
+            settings.put("node.data_dir", directory.resolve("" + id).toString());
             settings.put("http.listen_addr", "127.0.0.1:0");
             settings.put("cluster.name", "restored");
             settings.put("storage.engine", id == 1 ? "rocksdb" : "memory");
@@ -83,10 +83,10 @@ class SnapshotCommandTest {
 
     @Test
     void refusesToRestoreWhereItWouldDoHarm() throws Exception {
-        var old = TestCluster.endpoint(group.alone());
-        var file = folder.resolve("saved").toString();
+        var old = TestCluster.endpoint(cluster.alone());
+        var file = directory.resolve("saved").toString();
         run("snapshot", "save", file, "-e", old);
-        var full = Files.createDirectory(folder.resolve("full"));
+        var full = Files.createDirectory(directory.resolve("full"));
         Files.writeString(full.resolve("precious"), "");
 
         var again = CliRunner.run("snapshot", "save", file, "-e", old);
@@ -94,7 +94,7 @@ class SnapshotCommandTest {
         assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
         var into = CliRunner.run("snapshot", "restore", file, "--data-dir", full.toString());
         assertThat(into.err()).contains("there are files in");
-        var missing = CliRunner.run("snapshot", "status", folder.resolve("no").toString());
+        var missing = CliRunner.run("snapshot", "status", directory.resolve("no").toString());
         assertThat(missing.err()).contains("no such file: ");
         assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));
     }
@@ -102,22 +102,22 @@ class SnapshotCommandTest {
     @Test
     void refusesATruncatedFileAndNeedsAnOptionForOneWithoutAChecksum() throws Exception {
         var bytes = Files.readAllBytes(saveEmptyStore());
-        var cut = Files.write(folder.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 10));
-        var raw = Files.write(folder.resolve("db"), Arrays.copyOf(bytes, bytes.length - 32));
+        var cut = Files.write(directory.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 10));
+        var raw = Files.write(directory.resolve("db"), Arrays.copyOf(bytes, bytes.length - 32));
 
         assertThat(CliRunner.run("snapshot", "status", "" + cut).err()).contains("truncated");
         assertThat(restoreError(cut, "--skip-hash-check")).contains("truncated");
         assertThat(CliRunner.run("snapshot", "status", "" + raw).err()).contains("no checksum");
         assertThat(restoreError(raw, "--skip-revisions=0")).contains("--skip-hash-check");
         run("snapshot", "status", "" + raw, "--skip-hash-check");
-        var data = "--data-dir=" + folder.resolve("restored");
+        var data = "--data-dir=" + directory.resolve("restored");
         run("snapshot", "restore", "" + raw, data, "--skip-hash-check");
     }
 
     @Test
     void leavesNoFileOfADownloadThatEndedEarly() throws Exception {
         var bytes = Files.readAllBytes(saveEmptyStore());
-        var target = Files.createDirectory(folder.resolve("target"));
+        var target = Files.createDirectory(directory.resolve("target"));
 
         assertThatIOException()
                 .isThrownBy(() ->
@@ -140,7 +140,7 @@ class SnapshotCommandTest {
     }
 
     private Path saveEmptyStore() throws Exception {
-        var file = folder.resolve("saved");
+        var file = directory.resolve("saved");
         try (var writer =
                         new SnapshotWriter(
                                 new KvStore().content(), 17, new EntryId(1, 1), SortSpace.HEAP);
@@ -151,7 +151,7 @@ class SnapshotCommandTest {
     }
 
     private String restoreError(Path file, String option) {
-        var data = folder.resolve("restored");
+        var data = directory.resolve("restored");
         var outcome = CliRunner.run("snapshot", "restore", "" + file, "--data-dir=" + data, option);
         assertThat(outcome.exitCode()).isNotZero();
         assertThat(data).doesNotExist();

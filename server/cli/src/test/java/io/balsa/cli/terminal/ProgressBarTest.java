@@ -20,15 +20,15 @@ class ProgressBarTest {
     @Test
     void showsHowFarItIsAndLeavesNothingBehind() throws Exception {
         var waiting = new ProgressBar(new PrintWriter(err), true, 0);
-        var answer = new CompletableFuture<String>();
-        var asked = new AtomicInteger();
+        var future = new CompletableFuture<String>();
+        var polls = new AtomicInteger();
 
         var given =
                 waiting.await(
-                        answer,
+                        future,
                         () -> {
-                            if (asked.incrementAndGet() == 2) {
-                                answer.complete("done");
+                            if (polls.incrementAndGet() == 2) {
+                                future.complete("done");
                             }
                             return ProgressBar.Step.of("catching up", 1, 2);
                         });
@@ -54,10 +54,10 @@ class ProgressBarTest {
     @Test
     void isSilentForAMoment() throws Exception {
         var waiting = new ProgressBar(new PrintWriter(err), true, Long.MAX_VALUE);
-        var answer = new CompletableFuture<String>();
-        Thread.ofVirtual().start(() -> answer.complete("x"));
+        var future = new CompletableFuture<String>();
+        Thread.ofVirtual().start(() -> future.complete("x"));
 
-        assertThat(waiting.await(answer, () -> ProgressBar.Step.of("waiting"))).isEqualTo("x");
+        assertThat(waiting.await(future, () -> ProgressBar.Step.of("waiting"))).isEqualTo("x");
         assertThat(err.toString()).isEmpty();
     }
 

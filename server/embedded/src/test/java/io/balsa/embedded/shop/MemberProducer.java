@@ -16,8 +16,9 @@ import java.nio.file.Path;
 class MemberProducer {
     @Produces
     @Singleton
-    EmbeddedMember member(@ConfigProperty(name = "shop.data") String folder) throws StartException {
-        return EmbeddedMember.start(Path.of(folder));
+    EmbeddedMember member(@ConfigProperty(name = "shop.data") String directory)
+            throws StartException {
+        return EmbeddedMember.start(Path.of(directory));
     }
 
     void stop(@Disposes EmbeddedMember member) {

@@ -53,7 +53,7 @@ class QuarkusGuideTest {
         }
     }
 
-    private static SeContainer program(Class<?> producer, Map<String, String> settings) {
+    private static SeContainer application(Class<?> producer, Map<String, String> settings) {
         return SeContainerInitializer.newInstance()
                 .disableDiscovery()
                 .addExtensions(new Settings(settings))
@@ -71,14 +71,14 @@ class QuarkusGuideTest {
     }
 
     @Test
-    void aProgramHasAClient(@TempDir Path folder) throws Exception {
-        var options = MemberOptions.standalone(folder).withClientPort("127.0.0.1:0");
+    void aProgramHasAClient(@TempDir Path directory) throws Exception {
+        var options = MemberOptions.standalone(directory).withClientPort("127.0.0.1:0");
         try (var member = EmbeddedMember.start(options)) {
             var members = Map.of("balsa.members", member.endpoint().orElseThrow());
             BalsaClient client;
-            try (var program = program(ClientProducer.class, members)) {
-                client = program.select(BalsaClient.class).get();
-                assertThat(program.select(Reports.class).get().write("7 sold")).isTrue();
+            try (var application = application(ClientProducer.class, members)) {
+                client = application.select(BalsaClient.class).get();
+                assertThat(application.select(Reports.class).get().write("7 sold")).isTrue();
             }
 
             assertThat(member.client().keys().text("report/latest")).contains("7 sold");
@@ -89,13 +89,14 @@ class QuarkusGuideTest {
     }
 
     @Test
-    void aProgramHasAMemberInside(@TempDir Path folder) throws Exception {
-        try (var program = program(MemberProducer.class, Map.of("shop.data", "" + folder))) {
-            assertThat(program.select(Reports.class).get().write("8 sold")).isTrue();
+    void aProgramHasAMemberInside(@TempDir Path directory) throws Exception {
+        try (var application =
+                application(MemberProducer.class, Map.of("shop.data", "" + directory))) {
+            assertThat(application.select(Reports.class).get().write("8 sold")).isTrue();
         }
 
         // The program has stopped its member, so another one can use the folder.
-        try (var member = EmbeddedMember.start(folder)) {
+        try (var member = EmbeddedMember.start(directory)) {
             assertThat(member.client().keys().text("report/latest")).contains("8 sold");
         }
     }

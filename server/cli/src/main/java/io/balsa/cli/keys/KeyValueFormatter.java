@@ -14,14 +14,14 @@ import io.balsa.client.KvResponse;
 import java.io.PrintWriter;
 
 /// Formats the key-values of a response as newline-terminated text.
-final class PairFormatter {
-    private PairFormatter() {}
+final class KeyValueFormatter {
+    private KeyValueFormatter() {}
 
     /// Which part of each key-value to print.
     enum Part {
         KEY,
         VALUE,
-        PAIR
+        KEY_VALUE
     }
 
     static String text(KvResponse.Page page, OutputFormat output, Part part) {
@@ -41,7 +41,8 @@ final class PairFormatter {
             err.printf("and %,d more: raise --limit%n", page.count() - page.keyValues().size());
         }
         if (output == OutputFormat.SIMPLE
-                && !page.keyValues().stream().allMatch(pair -> pair.value().isValidUtf8())) {
+                && !page.keyValues().stream()
+                        .allMatch(keyValue -> keyValue.value().isValidUtf8())) {
             err.println(
                     "a value is not UTF-8: use --raw for its bytes, or -o json for" + " Base64");
         }
@@ -56,15 +57,15 @@ final class PairFormatter {
 
     private static String simple(KvResponse.Page page, Part part) {
         var text = new StringBuilder();
-        for (var pair : page.keyValues()) {
+        for (var keyValue : page.keyValues()) {
             text.append(
                             switch (part) {
-                                case KEY -> PrintableBytes.text(pair.key());
-                                case VALUE -> value(pair.value().toStringUtf8());
-                                case PAIR ->
-                                        PrintableBytes.text(pair.key())
+                                case KEY -> PrintableBytes.text(keyValue.key());
+                                case VALUE -> value(keyValue.value().toStringUtf8());
+                                case KEY_VALUE ->
+                                        PrintableBytes.text(keyValue.key())
                                                 + "\t"
-                                                + PrintableBytes.text(pair.value());
+                                                + PrintableBytes.text(keyValue.value());
                             })
                     .append('\n');
         }
@@ -73,18 +74,18 @@ final class PairFormatter {
 
     /// Escapes control characters for a terminal; pipes and files get the value unchanged.
     private static String value(String text) {
-        return Terminal.isThere() ? Terminal.harmless(text) : text;
+        return Terminal.isInteractive() ? Terminal.sanitize(text) : text;
     }
 
     private static String table(KvResponse.Page page, Part part) {
         var table = new Table("key", "value", "version", "created", "modified");
-        for (var pair : page.keyValues()) {
+        for (var keyValue : page.keyValues()) {
             table.row(
-                    PrintableBytes.text(pair.key()),
-                    part == Part.KEY ? "-" : PrintableBytes.text(pair.value()),
-                    Long.toString(pair.version()),
-                    Long.toString(pair.createRevision()),
-                    Long.toString(pair.modRevision()));
+                    PrintableBytes.text(keyValue.key()),
+                    part == Part.KEY ? "-" : PrintableBytes.text(keyValue.value()),
+                    Long.toString(keyValue.version()),
+                    Long.toString(keyValue.createRevision()),
+                    Long.toString(keyValue.modRevision()));
         }
         return table.text();
     }
@@ -95,20 +96,20 @@ final class PairFormatter {
         json.put("count", page.count());
         json.put("more", page.more());
         var keyValues = json.putArray("kvs");
-        page.keyValues().forEach(pair -> put(keyValues.addObject(), pair, part));
+        page.keyValues().forEach(keyValue -> put(keyValues.addObject(), keyValue, part));
         return Json.text(json) + "\n";
     }
 
     /// Adds one key-value.
-    static void put(ObjectNode json, KeyValue pair, Part part) {
-        PrintableBytes.put(json, "key", pair.key());
+    static void put(ObjectNode json, KeyValue keyValue, Part part) {
+        PrintableBytes.put(json, "key", keyValue.key());
         if (part != Part.KEY) {
-            PrintableBytes.put(json, "value", pair.value());
+            PrintableBytes.put(json, "value", keyValue.value());
         }
-        json.put("version", pair.version());
-        json.put("create_revision", pair.createRevision());
-        json.put("mod_revision", pair.modRevision());
-        putLease(json, pair.lease());
+        json.put("version", keyValue.version());
+        json.put("create_revision", keyValue.createRevision());
+        json.put("mod_revision", keyValue.modRevision());
+        putLease(json, keyValue.lease());
     }
 
     /// Adds the key's lease, if it has one.

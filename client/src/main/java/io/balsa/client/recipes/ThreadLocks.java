@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Tracks which thread of this process holds which lock, for reentrancy.
-final class LocksOfThreads {
+final class ThreadLocks {
     private final Map<Place, HeldLock> held = new ConcurrentHashMap<>();
 
     /// The lock mode.
     enum Access {
         /// A plain mutex.
-        ALONE,
+        EXCLUSIVE,
         /// The exclusive mode of a read-write lock.
         WRITE,
         READ

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// What a simulated client asks for.
-enum RecipeWish {
+enum RecipeKind {
     LOCK,
     SEVERAL_LOCKS,
     LEADERSHIP,
@@ -17,7 +17,7 @@ enum RecipeWish {
 
     private static final int PERMITS = 2;
 
-    CompletableFuture<HeldLock> ask(Recipes recipes) {
+    CompletableFuture<HeldLock> acquire(Recipes recipes) {
         return switch (this) {
             case LOCK -> recipes.lock("lock").acquireAsync();
             case SEVERAL_LOCKS -> recipes.locks("lock", "other").acquireAsync();
@@ -40,7 +40,7 @@ enum RecipeWish {
     }
 
     /// May somebody get this while others have those?
-    boolean goesWith(List<RecipeWish> others) {
+    boolean isCompatibleWith(List<RecipeKind> others) {
         return switch (this) {
             case LOCK, SEVERAL_LOCKS -> !others.contains(LOCK) && !others.contains(SEVERAL_LOCKS);
             case LEADERSHIP -> !others.contains(LEADERSHIP);

@@ -1,7 +1,7 @@
 package io.balsa.client.simulation;
 
 /// Planted, to see that it is found.
-enum Mistake {
+enum PlantedBug {
     NONE,
     /// What a lock protects accepts everything.
     TOKENS_ARE_IGNORED,

@@ -6,7 +6,7 @@ import io.balsa.testkit.TestCluster;
 import java.util.List;
 
 /// Real members with clients. All end with the test.
-final class LiveGroup extends TestCluster {
+final class LiveCluster extends TestCluster {
     /// A client with long timeouts that asks these members in this order.
     BalsaClient client(List<Server> servers) {
         var endpoints = servers.stream().map(TestCluster::endpoint).toArray(String[]::new);

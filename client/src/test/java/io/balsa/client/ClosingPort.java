@@ -9,20 +9,20 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A port that accepts connections and closes them at once.
-final class HangUpPort implements AutoCloseable {
+final class ClosingPort implements AutoCloseable {
     /// gRPC's own waits between this many connections are longer than 12 s together.
     private static final int CONNECTIONS = 6;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicInteger connections = new AtomicInteger();
 
-    HangUpPort() throws IOException {
-        Thread.ofVirtual().start(this::hangUp);
+    ClosingPort() throws IOException {
+        Thread.ofVirtual().start(this::acceptAndClose);
     }
 
-    private void hangUp() {
+    private void acceptAndClose() {
         try {
             while (true) {
                 socket.accept().close();
@@ -41,11 +41,11 @@ final class HangUpPort implements AutoCloseable {
     void awaitConnections(Runnable attempt) {
         var enough = connections.get() + CONNECTIONS;
         var start = System.nanoTime();
-        LiveGroup.await(() -> {
+        LiveCluster.await(() -> {
             attempt.run();
             return connections.get() >= enough;
         });
-        assertThat(System.nanoTime() - start).isLessThan(PATIENCE.toNanos());
+        assertThat(System.nanoTime() - start).isLessThan(TIMEOUT.toNanos());
     }
 
     @Override
