@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// An output of the core. `raft-node` executes effects in the given order. @189x
+/// An output of the core. `raft-node` executes effects in the given order.
 public sealed interface Effect {
     /// Write the ballot and then the entries durably, after all earlier writes. Then send `then`
     /// and report [Event.Persisted]. Messages that must wait for the disk are nested here, so they

@@ -34,9 +34,9 @@ import java.util.random.RandomGenerator;
 /// only after the fsync. An unreported write may then be lost without harm, because no vote or
 /// acknowledgement depended on it. After a restart, a new instance is built from the
 /// [PersistedState]. It starts as a follower, relearns the commit index from the leader, and
-/// (unless it is empty) grants no votes for the minimum election timeout, since a leader's lease
-/// may still rely on it. A member that comes back empty or with corrupt data is *unproven* and
-/// counts towards no majority until a leader has caught it up: see [LogTrust].
+/// (unless it is empty) observes leader stickiness for the minimum election timeout, since a
+/// leader's lease may still rely on it. A member that comes back empty or with corrupt data is
+/// *unproven* and counts towards no majority until a leader has caught it up: see [LogTrust].
 public final class Raft {
     private final CoreState state;
     private final Election election;

@@ -199,8 +199,8 @@ public final class DataDirectory implements AutoCloseable {
         if (found.member != expected.member) {
             throw new IOException(
                     ("%s belongs to member %d, not to member %d: correct the"
-                                    + " configuration or use another directory; two members must never"
-                                    + " share one")
+                                    + " configuration or use another directory; two members"
+                                    + " must never share one")
                             .formatted(path, found.member, expected.member));
         }
         if (found.group != expected.group) {

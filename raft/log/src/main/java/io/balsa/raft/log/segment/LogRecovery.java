@@ -172,7 +172,7 @@ final class LogRecovery {
         }
         var isTornFrame = scan.ending() == SegmentScan.Ending.TORN && !scan.isTornMark();
         if (next < last || isTornFrame || !isUnused(disk, Segment.name(next))) {
-            throw scan.corruption("the log ends here, but continues in " + Segment.name(next) + "");
+            throw scan.corruption("the log ends here, but continues in " + Segment.name(next));
         }
         disk.delete(Segment.name(next));
         repairs.add(Segment.name(next) + ": removed an unused segment");

@@ -73,7 +73,8 @@ public final class SnapshotRules {
     public static CorruptSnapshotException checksumMismatch(SnapshotId id, int checksum) {
         return new CorruptSnapshotException(
                 ("checksum mismatch: the received snapshot %s has checksum %08x;"
-                                + " it was corrupted in transit or on the sender, and was discarded")
+                                + " it was corrupted in transit or on the sender, and was"
+                                + " discarded")
                         .formatted(id, checksum));
     }
 }
