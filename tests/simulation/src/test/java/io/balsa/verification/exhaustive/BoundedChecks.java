@@ -10,7 +10,7 @@ import static io.balsa.verification.exhaustive.Bounds.Requests.TRANSFER;
 
 import java.util.function.Function;
 
-/// The bounds that are tried, and a check whether the small ones find something.
+/// The bounds that are explored, and a check that runs the small ones.
 public final class BoundedChecks implements Function<String, String> {
     /// These take seconds each.
     static final Bounds[] SMALL = {
@@ -43,8 +43,8 @@ public final class BoundedChecks implements Function<String, String> {
     /// All bounds, whatever requests they allow.
     public static final String ANYTHING = "";
 
-    /// Returns the rule that a small group breaks, or what the exploration should have met and did
-    /// not. Empty when all is well.
+    /// Returns the rule that a small group violates, or what the exploration should have covered
+    /// and did not. Empty if there is neither.
     ///
     /// @param requests the name of one of [Bounds.Requests], or [#ANYTHING]
     @Override

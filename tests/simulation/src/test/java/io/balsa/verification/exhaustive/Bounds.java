@@ -34,7 +34,7 @@ public record Bounds(
 
     public Bounds {
         if (requests == Requests.LOST_DISK && crashesMax > 1) {
-            throw new IllegalArgumentException("nothing holds when more than one disk is lost");
+            throw new IllegalArgumentException("no property holds when more than one disk is lost");
         }
     }
 
@@ -54,7 +54,7 @@ public record Bounds(
         LOST_DISK
     }
 
-    /// What an exploration must meet to be of any use, by the names in [ExplorationReport#seen()].
+    /// What an exploration must cover to be useful, by the names in [ExplorationReport#seen()].
     List<String> purpose() {
         var purpose =
                 new ArrayList<>(

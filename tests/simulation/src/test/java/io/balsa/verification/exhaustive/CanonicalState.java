@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// Everything inside an object that its future depends on, as text: two objects of the same shape
-/// do the same from now on. Reads private fields, so that a new field of the core counts without
-/// being named here; what does not count is named.
+/// A canonical text form of all the state that determines an object's future behavior: two objects
+/// with the same text behave identically from now on. Reads private fields, so that a new field of
+/// the core is included without being listed here; only exclusions are listed.
 final class CanonicalState {
-    /// What only counts, is told from outside, or is a moment of a clock: see the package.
+    /// Counters, external inputs and clock readings: see the package documentation.
     private static final Set<String> LEFT_OUT =
             Set.of(
                     "CoreState.now",
@@ -51,7 +51,7 @@ final class CanonicalState {
                     "Write.sequence",
                     "Persist.sequence");
 
-    /// Moments of which it counts whether they have come.
+    /// Instants of which it only matters whether they have passed.
     private static final Set<String> INSTANTS =
             Set.of(
                     "Progress.acknowledgedStamp",
@@ -61,7 +61,7 @@ final class CanonicalState {
                     "LeadershipTransfer.giveUpAt",
                     "LeadershipTransfer.timeoutNowAt");
 
-    /// Stamps of which it counts whether they were set.
+    /// Stamps of which it only matters whether they are set.
     private static final Set<String> MARKS =
             Set.of(
                     "LearnerCatchUp.committedStamp",
@@ -127,7 +127,7 @@ final class CanonicalState {
         return canonicalState.text.toString();
     }
 
-    /// What is named above and is not in the core any more: to be struck out.
+    /// The names above that no longer exist in the core, and must be removed.
     static List<String> unknownNames() {
         return Stream.of(LEFT_OUT, INSTANTS, MARKS)
                 .flatMap(Set::stream)
@@ -185,7 +185,7 @@ final class CanonicalState {
         text.append(']');
     }
 
-    /// In a text of its own.
+    /// As a separate string.
     private String of(@Nullable Object value) {
         var part = new CanonicalState(names, now, seen);
         part.add(value);
@@ -231,7 +231,7 @@ final class CanonicalState {
 
     private static List<Part> parts(Class<?> type) {
         if (!type.getName().startsWith("io.balsa.")) {
-            throw new IllegalStateException("no shape is known of " + type);
+            throw new IllegalStateException("no canonical form is known for " + type);
         }
         var parts = new ArrayList<Part>();
         for (var field : type.getDeclaredFields()) {

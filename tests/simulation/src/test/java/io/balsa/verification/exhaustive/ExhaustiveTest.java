@@ -22,7 +22,9 @@ class ExhaustiveTest {
 
         System.out.println(report);
         assertThat(report.violation()).as(report.path()).isNull();
-        assertThat(report.uncovered()).as("what makes the rules bite").isEmpty();
+        assertThat(report.uncovered())
+                .as("situations that the exploration did not cover")
+                .isEmpty();
     }
 
     @Test

@@ -248,9 +248,9 @@ final class Exploration {
         }
     }
 
-    /// If the receiver only answers a message, it can receive it at once: whatever could happen
-    /// without the answer can also happen with it. This tries only new messages and those to the
-    /// member that moved, because the others still ignore what they ignored before.
+    /// If a message only makes its receiver respond, it can be delivered immediately: whatever
+    /// could happen without the response can also happen with it. This tries only new messages and
+    /// those to the member that moved, because the others still ignore what they ignored before.
     private void deliverStatelessMessages(int fresh, ExploredMemberState moved) {
         for (var position = 0; position < past.size() && violation == null; position++) {
             if (past.item(position) instanceof SentMessage sentMessage) {

@@ -10,13 +10,13 @@ import java.util.SortedSet;
 ///
 /// @param states number of states of the whole group
 /// @param transitions number of steps between states
-/// @param depth length of the longest path from the beginning
+/// @param depth length of the longest path from the initial state
 /// @param memberStates number of states of single members
 /// @param coreSteps number of steps that the real core took
 /// @param items number of messages, and of facts that the rules need
 /// @param seen the kinds of messages and facts, the terms that had a leader, and the stages of
 ///   joint memberships
-/// @param violation the rule that was broken, null when none was
+/// @param violation the rule that was violated, or null
 /// @param path the steps that led to the violation, one per line
 record ExplorationReport(
         Bounds bounds,
@@ -31,7 +31,7 @@ record ExplorationReport(
         @Nullable String violation,
         String path) {
 
-    /// What these bounds should meet and did not. If this is not empty, the exploration no longer
+    /// What these bounds should cover and did not. If this is not empty, the exploration no longer
     /// tests what it was written for.
     List<String> uncovered() {
         return bounds.purpose().stream().filter(kind -> !seen.contains(kind)).toList();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The state of one member, on its disk and in memory. A core cannot be copied, so the state is
-/// reached again by repeating the events since the member's start.
+/// reached again by replaying the events since the member's start.
 final class ExploredMemberState {
     /// A member at its start.
     record Started(MemberId self, DiskImage found) {}
@@ -33,7 +33,7 @@ final class ExploredMemberState {
     /// @param isCrash whether the member crashed during the step
     /// @param items the messages that are sent and the facts that become true
     /// @param violation the rule that the step breaks, null when it breaks none
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares outcomes.
+    @SuppressWarnings("ArrayRecordComponent") // Outcomes are never compared.
     record Outcome(
             @Nullable ExploredMemberState next,
             int[] items,
@@ -71,7 +71,7 @@ final class ExploredMemberState {
         this.taken = taken;
     }
 
-    /// The part of the state that the core tells.
+    /// The part of the state that the core reports.
     record Inside(boolean isLeader, long term, long commit, Joint joint) {
         static Inside of(Raft raft) {
             var isLeader = raft.role() instanceof Role.Leader;

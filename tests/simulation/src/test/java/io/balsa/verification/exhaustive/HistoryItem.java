@@ -30,6 +30,6 @@ sealed interface HistoryItem permits SentMessage, HistoryItem.Fact {
     /// A read was requested when entries up to `committed` were known to be committed.
     record ReadRequested(long committed) implements Fact {}
 
-    /// A read was answered with the state after the entry at `index`.
+    /// A read was served with the state after the entry at `index`.
     record ReadServed(long index) implements Fact {}
 }

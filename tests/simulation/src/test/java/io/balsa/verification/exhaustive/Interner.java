@@ -113,8 +113,8 @@ final class Interner {
         }
         if (states.size() > STATES_MAX) {
             throw new IllegalStateException(
-                    "a member seems to have states without end: which new clock or counter of the"
-                            + " core should Shape leave out?");
+                    "a member seems to have unboundedly many states: which new clock"
+                            + " or counter of the core should CanonicalState leave out?");
         }
         fresh.codes = codesOf(canonicalStates, canonicalState);
         states.put(fresh.codes[0], fresh);

@@ -7,9 +7,9 @@ import io.balsa.raft.core.Message;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/// Removes from messages what this search does not follow. The first is the last log entry in
-/// answers to a candidate, which only makes the candidate wait longer. The other is the value of
-/// stamps, except whether the leader counted on answers to the message when it stamped it.
+/// Removes from messages what this search does not model. The first is the last log entry in
+/// responses to a candidate, which only makes the candidate wait longer. The other is the value of
+/// stamps, except whether the leader was waiting for responses to the message when it stamped it.
 final class MessageNormalizer {
     private static final String STAMP = "stamp";
     private static final long EARLY = 0;
@@ -17,7 +17,7 @@ final class MessageNormalizer {
 
     private MessageNormalizer() {}
 
-    /// @param isLate whether the sender is a leader that counts on an answer to this message
+    /// @param isLate whether the sender is a leader that is waiting for a response to this message
     static Message of(Message message, boolean isLeader, boolean isLate) {
         if (message
                 instanceof Message.Vote(var term, var granted, var unproven, _, var unprovenId)) {
@@ -42,8 +42,8 @@ final class MessageNormalizer {
                 write.sequence(), write.ballot(), write.snapshot(), write.log(), then);
     }
 
-    /// The answer in the form in which the leader receives it. An answer to a late message gets the
-    /// stamp `fresh`. A conflict never does, because it may be a copy.
+    /// The response as the leader receives it. A response to a late message gets the stamp `fresh`.
+    /// A conflict never does, because it may be a duplicate.
     static Message received(Message response, long fresh) {
         return isStamped(response)
                         && !(response instanceof Message.Conflict)

@@ -100,7 +100,7 @@ final class PathHistory {
     }
 
     /// A committed entry is on the disks of a quorum. This must hold in every state, not only at
-    /// the moment of the commit. Returns the rule that is broken, null when none is.
+    /// the instant of the commit. Returns the violated rule, or null.
     @Nullable String lostOf(ExploredMemberState[] members) {
         var last = EntryId.NONE;
         for (var at = 0; at < size; at++) {

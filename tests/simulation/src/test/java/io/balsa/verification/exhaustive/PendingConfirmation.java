@@ -7,16 +7,16 @@ import io.balsa.raft.core.Role;
 
 import java.util.List;
 
-/// What a leader waits to have confirmed by a quorum. Only answers to messages that it sent
+/// What a leader waits to have confirmed by a quorum. Only responses to messages that it sent
 /// afterwards count.
 final class PendingConfirmation {
     private final Bounds.Requests requests;
     private final Raft raft;
 
-    /// The term in which this member, as leader, was last asked for the read.
+    /// The term in which this member, as leader, last received the read request.
     private long readTerm;
 
-    /// The term in which this member, as its leader, has heard that a follower is unproven.
+    /// The term in which this member, as leader, learned that a follower is unproven.
     private long unprovenTerm;
 
     PendingConfirmation(Bounds.Requests requests, Raft raft) {
@@ -45,17 +45,16 @@ final class PendingConfirmation {
         return raft.role() instanceof Role.Leader;
     }
 
-    /// Whether the leader has received this question before. To receive it again would add one more
-    /// waiting read each time, without end.
+    /// Whether the leader has received this request before. Each redelivery would add another
+    /// waiting read, making the state space infinite.
     boolean isDuplicateReadRequest(SentMessage sentMessage) {
         return sentMessage.message() instanceof Message.RequestReadIndex(var term, _, _, _)
                 && term == readTerm;
     }
 
-    /// Does this leader count on answers to what it sends from now on? New voters must have heard
-    /// of an entry of its own term that is committed; a read waits for a quorum that did; and a
-    /// follower is proven once a quorum has answered what was sent after it was heard to be
-    /// unproven.
+    /// Whether this leader is waiting for responses to what it sends from now on. New voters must
+    /// know of a committed entry of its term; a read waits for a quorum that does; and a follower
+    /// is proven once a quorum has responded to what was sent after it was found to be unproven.
     ///
     /// @param log the terms of its entries
     boolean isLate(List<Long> log) {
@@ -76,7 +75,7 @@ final class PendingConfirmation {
         return isLeader() && commit > 0 && log.get(commit - 1) == raft.term();
     }
 
-    /// Whether the leader would wait for ever without heartbeats.
+    /// Whether the leader would wait forever without heartbeats.
     boolean wantsHeartbeats(List<Long> log) {
         return switch (requests) {
             case LOST_DISK -> isLate(log);

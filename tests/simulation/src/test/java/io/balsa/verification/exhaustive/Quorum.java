@@ -6,11 +6,11 @@ import io.balsa.raft.core.Membership;
 
 import java.util.SortedSet;
 
-/// Counts majorities independently of the core, which must not judge itself.
+/// Counts majorities independently of the core under test.
 final class Quorum {
     private Quorum() {}
 
-    /// Whether `entry` is on the disks of a quorum. The membership is the one that is in force when
+    /// Whether `entry` is on the disks of a quorum. The membership is the one in effect when
     /// `committed` is the last committed entry. An unproven voter counts as a holder.
     static boolean holds(EntryId entry, EntryId committed, ExploredMemberState[] members) {
         for (var member : members) {

@@ -47,7 +47,7 @@ final class RequestSteps {
         return new Step.ReceivesRequest(new Event.MembershipChangeRequested(1, what, null));
     }
 
-    /// Whether a read of this member could miss something. The answer depends on what the member
+    /// Whether a read on this member could miss something. The result depends on what the member
     /// knows to be committed, and that only grows until it crashes.
     static boolean isWorthReading(
             ExploredMemberState member,

@@ -12,9 +12,9 @@ import io.balsa.verification.exhaustive.HistoryItem.Voted;
 
 import org.jspecify.annotations.Nullable;
 
-/// The pairs of facts that cannot both be true: the rules of Figure 3 in the Raft paper. They have
-/// the same names in the simulator (`io.balsa.raft.testkit.property`), which checks them for one
-/// run at a time.
+/// Facts that cannot both be true: the rules of Figure 3 in the Raft paper. They have the same
+/// names in the simulator (`io.balsa.raft.testkit.property`), which checks them for one run at a
+/// time.
 final class SafetyRules {
     private SafetyRules() {}
 

@@ -10,7 +10,7 @@ sealed interface Step {
     /// The member has waited long enough for a leader, or for votes.
     record Campaigns() implements Step {}
 
-    /// A leader has not had answers from a quorum for too long.
+    /// A leader has had no responses from a quorum for too long.
     record LosesItsQuorum() implements Step {}
 
     /// A leader's heartbeats are due.

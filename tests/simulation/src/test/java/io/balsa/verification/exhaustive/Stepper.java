@@ -171,7 +171,8 @@ final class Stepper {
                 }
                 case Step.ReceivesRequest(var request) -> tell(request);
                 case Step.FinishesAWrite() -> finishWrite();
-                case Step.Crashes _ -> throw new IllegalStateException("no step of a core");
+                case Step.Crashes _ ->
+                        throw new IllegalStateException("a crash is not a step of the core");
             }
         }
 
@@ -217,7 +218,7 @@ final class Stepper {
             return raft.role() instanceof Role.Leader;
         }
 
-        /// Whether this leader counts on answers to what it sends from now on.
+        /// Whether this leader is waiting for responses to what it sends from now on.
         private boolean isLate() {
             return pendingConfirmation.isLate(log);
         }

@@ -31,7 +31,7 @@ final class VisitedStates {
     private record Key(List<Integer> members, int requests, boolean isReadRequested) {}
 
     /// @param items the messages and facts, one bit for each
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them as a whole.
+    @SuppressWarnings("ArrayRecordComponent") // They are never compared as a whole.
     private record Sent(long[] items, int crashes) {
         boolean covers(Sent other) {
             if (crashes > other.crashes) {

@@ -1,27 +1,26 @@
 /// A bounded model check of the real core. It visits every state that a small group can reach,
 /// whatever the network, the disks and the clocks do, and checks the rules in each.
 ///
-/// Start with [Bounds], which says what is tried, and [Exploration], which tries it. These
+/// Start with [Bounds], which defines the search space, and [Exploration], which searches it. These
 /// decisions keep the search small:
 ///
 /// - A member's step depends only on the member and the event. So the real core runs once for each
-///   pair of [ExploredMemberState] and [Step], and the rest is a search in the graph of the
+///   combination of [ExploredMemberState] and [Step], and the rest is a search in the graph of the
 ///   results.
 /// - The network is the set of all messages ever sent, and each of them can arrive at any later
-///   time. This covers loss, repetition, delay and reordering: a lost message is one that never
+///   time. This covers loss, duplication, delay and reordering: a lost message is one that never
 ///   arrives.
 /// - Facts about the past that the rules need ("led term 2", "committed 3/2") are in the same set.
-///   So a state consists of three members and one set, and most rules are pairs of facts that
-///   cannot both be true ([SafetyRules]).
+///   So a state consists of three members and one set, and most rules name two facts that cannot
+///   both be true ([SafetyRules]).
 /// - States that differ only in the names of the members are one state ([CanonicalState]).
-/// - The search decides about time. A member is never loyal to a leader, because loyalty only
-///   forbids steps. Waits end when the search ends them, and a leader loses its quorum whenever the
-///   search wants it. So the core's clock is not part of a state. Of stamps only one thing is
-///   followed, see [MessageNormalizer]: whether the leader counts on answers to them. With at most
-///   one read, this tells whether a quorum has confirmed it.
-///
-/// - A member that loses its disk starts again with an empty one. Votes that it gives while it is
-///   unproven do not count for a majority, so the rules ignore them.
+/// - The search controls time. Leader stickiness never applies, because it only forbids steps.
+///   Timeouts expire, and a leader loses its quorum, whenever the search chooses. So the core's
+///   clock is not part of a state. Only one property of stamps is modeled (see
+///   [MessageNormalizer]): whether the leader is waiting for responses to them. With at most one
+///   read, this determines whether a quorum has confirmed it.
+/// - A member that loses its disk restarts with an empty one. Votes that it grants while it is
+///   unproven count towards no majority, so the rules ignore them.
 ///
 /// Other tests cover leases, isolation and snapshots.
 @NullMarked

@@ -30,7 +30,8 @@ final class EquivalentMutants {
         }
         arguments.forEach((mutant, argument) -> {
             if (argument.isEmpty()) {
-                throw new IllegalStateException("no argument why this is the same: " + mutant);
+                throw new IllegalStateException(
+                        "no reason is given for this equivalent mutant: " + mutant);
             }
         });
         return arguments;

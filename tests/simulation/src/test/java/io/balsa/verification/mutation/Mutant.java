@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /// A generated bug: one expression or statement of the core, replaced by another.
 ///
-/// @param name place and change; stays the same as long as that piece of source does not change
+/// @param name location and change; stable as long as that source fragment does not change
 /// @param start the position of the replaced text in the file
 record Mutant(String name, Path file, int start, int end, String replacement) {
     /// The source with the mutant.

@@ -30,7 +30,7 @@ import java.util.Map;
 /// Finds the places for mutants: comparisons, conditions, numbers, arithmetic, and statements that
 /// have only an effect.
 final class MutantFinder extends TreeScanner<@Nullable Void, @Nullable Void> {
-    /// For each comparison the nearest one, which moves a border, and the opposite one.
+    /// For each comparison, the one that shifts the boundary and the opposite one.
     private static final Map<Kind, List<String>> OPERATORS =
             Map.of(
                     Kind.LESS_THAN, List.of("<=", ">="),

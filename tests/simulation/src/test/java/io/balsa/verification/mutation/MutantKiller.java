@@ -29,10 +29,10 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 
-/// A program that tries to kill mutants. It reads their numbers, one on each line, and answers with
-/// the test that killed each. It is a separate process, so that a mutant that runs for ever can be
-/// stopped, and it says what it tries next. It runs in the folder of `raft-core`, because the tests
-/// of the core look for their traces there.
+/// A process that tries to kill mutants. It reads their numbers, one per line, and prints the test
+/// that killed each. It is a separate process so that a mutant that loops forever can be stopped,
+/// and it announces what it runs next. It runs in the directory of `raft-core`, because the core's
+/// tests load their traces from there.
 final class MutantKiller {
     static final String RESULT = "mutant\t";
     static final String TRYING = "trying\t";
@@ -85,7 +85,7 @@ final class MutantKiller {
         }
     }
 
-    /// Ends the process with its parent, so that a mutant that runs for ever does not stay behind.
+    /// Exits with the parent process, so that a mutant that loops forever is not left running.
     private static void endWithParent() {
         var parent = ProcessHandle.current().parent();
         if (parent.isPresent()) {
@@ -174,7 +174,7 @@ final class MutantKiller {
         return "%s.%s%s".formatted(test.getSimpleName(), method, detail);
     }
 
-    @SuppressWarnings("unchecked") // Of another class loader.
+    @SuppressWarnings("unchecked") // Loaded by another class loader.
     private static String killInGroups(PatchedClassLoader classes) throws Exception {
         var seedSimulation =
                 (LongFunction<String>)

@@ -22,8 +22,8 @@ final class MutantKillerProcess implements AutoCloseable {
 
     private static final int STARTING_WORK_SECONDS_MAX = 60;
 
-    static final String TIMED_OUT = "no end of ";
-    static final String NO_PROCESS = "end of the process in ";
+    static final String TIMED_OUT = "timeout in ";
+    static final String NO_PROCESS = "process exit in ";
 
     private static final String END = "";
     private static final List<String> PREFIXES =
@@ -62,7 +62,7 @@ final class MutantKillerProcess implements AutoCloseable {
         return output;
     }
 
-    /// The answer, or how the process ended without one.
+    /// The result, or how the process ended without one.
     private static String await(Running running) throws InterruptedException {
         var begun = System.nanoTime();
         var tried = "the start";
@@ -98,7 +98,8 @@ final class MutantKillerProcess implements AutoCloseable {
                 new ProcessBuilder(
                                 java,
                                 "-Xmx1g",
-                                // Each mutant is loaded anew, and gone before optimizing it pays.
+                                // Each mutant is reloaded, and discarded before JIT optimization
+                                // pays off.
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-XX:+ExitOnOutOfMemoryError",
@@ -128,7 +129,7 @@ final class MutantKillerProcess implements AutoCloseable {
         output.add(END);
     }
 
-    /// Absolute paths, because the process runs in another folder.
+    /// Absolute paths, because the process runs in another directory.
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(part -> Path.of(part).toAbsolutePath().toString())

@@ -36,7 +36,7 @@ final class MutantTable {
             }
             if (killer.startsWith(MutantKillerProcess.TIMED_OUT)
                     || killer.startsWith(MutantKillerProcess.NO_PROCESS)) {
-                return "no end";
+                return "timeout or exit";
             }
             return isSurvivor() || killer.equals(MutantKiller.NO_MUTANT) ? killer : "tests";
         }
@@ -93,7 +93,7 @@ final class MutantTable {
         var kinds = new TreeMap<String, Integer>();
         rows.forEach(row -> kinds.merge(row.kind(), 1, Integer::sum));
         var seconds = rows.stream().mapToDouble(Row::seconds).sum();
-        return "%,d mutants, %d survive; killed by %s; %.0f s of trying"
+        return "%,d mutants, %d survive; killed by %s; %.0f s in total"
                 .formatted(rows.size(), survivors().size(), kinds, seconds);
     }
 }

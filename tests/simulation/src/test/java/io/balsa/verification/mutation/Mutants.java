@@ -60,7 +60,7 @@ final class Mutants {
                 mutant.replacement());
     }
 
-    /// Chooses one mutant in `every`. They stay the same as long as their pieces of source do not
+    /// Chooses one mutant in `every`. The sample is stable as long as their source fragments do not
     /// change.
     static boolean isInSample(Mutant mutant, int every) {
         var sum = new CRC32();

@@ -25,7 +25,7 @@ class MutantsTest {
     private static final Path TABLE = Path.of("target", "mutants.txt");
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /// A further process for fewer would take longer to start than it saves.
+    /// With fewer, another process takes longer to start than it saves.
     private static final int MUTANTS_PER_PROCESS_MIN = 10;
 
     /// Mutants of many kinds, each killed within a second or two. They show in every build that
@@ -48,7 +48,7 @@ class MutantsTest {
         killAll(chosen(table), table, true);
 
         System.out.println(table.summary());
-        assertThat(table.survivors()).as("mutants that no test notices").isEmpty();
+        assertThat(table.survivors()).as("mutants that no test kills").isEmpty();
     }
 
     @Test
@@ -60,7 +60,9 @@ class MutantsTest {
                 chosen.add(number);
             }
         }
-        assertThat(chosen).as("the few: name others where the core changed").hasSameSizeAs(FEW);
+        assertThat(chosen)
+                .as("the sample: choose other mutants where the core has changed")
+                .hasSameSizeAs(FEW);
         var table = MutantTable.fresh(directory.resolve("few.txt"));
 
         killAll(chosen, table, false);

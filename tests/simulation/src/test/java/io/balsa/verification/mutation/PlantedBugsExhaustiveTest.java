@@ -25,7 +25,7 @@ class PlantedBugsExhaustiveTest {
         return Stream.of(
                 new Case(
                         PlantedBug.inCore(
-                                "a vote leaves before it is durable",
+                                "a vote is sent before it is durable",
                                 "Outbox",
                                 new Change("if (!ballotIsDurable) {", "if (false) {")),
                         Requests.PROPOSALS_ONLY,
@@ -72,7 +72,7 @@ class PlantedBugsExhaustiveTest {
         return Stream.of(
                 new Case(
                         PlantedBug.inCore(
-                                "a read is answered without a quorum",
+                                "a read is served without a quorum",
                                 "LeaderReads",
                                 new Change(
                                         "!waiting.isEmpty() && waiting.getFirst().stamp() <="
@@ -101,7 +101,7 @@ class PlantedBugsExhaustiveTest {
     }
 
     @ParameterizedTest
-    @SuppressWarnings("unchecked") // Checks, of another class loader.
+    @SuppressWarnings("unchecked") // Loaded by another class loader.
     @MethodSource("cases")
     void findsTheBug(Case planted) throws Exception {
         var check =

@@ -16,12 +16,12 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// The simulator is tested, too: with a bug planted, it must find it. `-Dsim.hunt=1000` runs so
-/// many seeds with each bug, and prints in how many each was found, and by which property;
-/// `-Dsim.bug=quorum` tries only the bugs with that word in their name.
-@Order(1) // The longest: begun last, it would run alone in the end.
+/// Tests the simulator: it must find each planted bug. `-Dsim.hunt=1000` runs that many seeds with
+/// each bug, and prints in how many each was found, and by which property; `-Dsim.bug=quorum` tries
+/// only the bugs with that word in their name.
+@Order(1) // The longest test: if it started last, it would end up running alone.
 class PlantedBugsTest {
-    /// Bugs are to be found within so many seeds: fewer than every build tries.
+    /// Each bug must be found within this many seeds, which is fewer than every build runs.
     private static final int SEEDS_MAX = 200;
 
     /// Few, because `SimulationTest` runs hundreds of seeds where nothing is wrong.
@@ -29,7 +29,7 @@ class PlantedBugsTest {
 
     private static final PlantedBug[] ALL = {
         PlantedBug.inCore(
-                "a vote leaves before it is durable",
+                "a vote is sent before it is durable",
                 "Outbox",
                 new Change("if (!ballotIsDurable) {", "if (false) {")),
         PlantedBug.inCore(
@@ -38,7 +38,7 @@ class PlantedBugsTest {
                         new Change("votedFor == null || votedFor.equals(candidate)", "true"))
                 .foundBy(16),
         PlantedBug.inCore(
-                "a member forgets at once whom it voted for",
+                "a member does not record its vote",
                 "Election",
                 new Change("state.vote(state.term(), candidate);", "")),
         PlantedBug.inCore(
@@ -51,7 +51,7 @@ class PlantedBugsTest {
                 new Change(
                         "reached[(reached.length - 1) / 2]", "reached[(reached.length + 1) / 2]")),
         PlantedBug.inCore(
-                "entries of earlier terms are committed by counting copies",
+                "entries of earlier terms are committed by counting replicas",
                 "LeaderState",
                 new Change("reached >= firstIndexOfTerm", "reached > 0")),
         PlantedBug.inCore(
@@ -75,7 +75,7 @@ class PlantedBugsTest {
                         "inbox.put(new Inbox.Item.Persisted<>(batch.sequence));",
                         "inbox.put(new Inbox.Item.Persisted<>(batch.sequence)); write(batch);")),
         PlantedBug.inCore(
-                        "a read is answered without a quorum",
+                        "a read is served without a quorum",
                         "LeaderReads",
                         new Change(
                                 "!waiting.isEmpty() && waiting.getFirst().stamp() <="
@@ -88,14 +88,14 @@ class PlantedBugsTest {
                         new Change("if (leaderState.hasCommittedInTerm()) {", "{"))
                 .foundBy(8),
         PlantedBug.inCore(
-                        "a follower keeps what contradicts its leader",
+                        "a follower keeps entries that conflict with its leader",
                         "CoreState",
                         new Change(
                                 "            truncateAfter(difference - 1);\n",
                                 "            return;\n"))
                 .foundBy(6),
         PlantedBug.inNode(
-                        "a copy of a forwarded proposal is appended again",
+                        "a duplicate of a forwarded proposal is appended again",
                         "PendingProposals",
                         new Change(
                                 "if (!known.add(proposal)) {",
@@ -126,7 +126,7 @@ class PlantedBugsTest {
                 "Reconfiguration",
                 new Change(": current.jointWith(target)", ": target")),
         PlantedBug.inCore(
-                        "a removed leader leads on",
+                        "a removed leader keeps leading",
                         "Reconfiguration",
                         new Change("leaderState.transfer().retire();", ""))
                 .foundBy(9),
@@ -145,24 +145,25 @@ class PlantedBugsTest {
                                 "if (false) {\n            return"))
                 .foundBy(9),
         PlantedBug.inCore(
-                        "leadership is handed to a member that lacks entries",
+                        "leadership is transferred to a member that lacks entries",
                         "LeadershipTransfer",
                         new Change(
-                                "state.now() >= timeoutNowAt && matched(to) == state.log().lastIndex()",
+                                "state.now() >= timeoutNowAt && matched(to) =="
+                                        + " state.log().lastIndex()",
                                 "state.now() >= timeoutNowAt"))
                 .foundBy(5),
         PlantedBug.inCore(
-                        "a lease outlives a handover",
+                        "a lease outlives a leadership transfer",
                         "LeaderReads",
                         new Change("&& !leaderState.mayHaveTransferred()", ""))
                 .foundBy(196),
         PlantedBug.inCore(
-                        "a blank member is trusted at once",
+                        "an empty member is trusted immediately",
                         "Ballot",
                         new Change("new Ballot(0, null, true)", "new Ballot(0, null, false)"))
                 .foundBy(51),
         PlantedBug.inCore(
-                "a follower installs a snapshot behind its commit",
+                "a follower installs a snapshot older than its commit index",
                 "Snapshots",
                 new Change("if (last.index() <= state.commit()) {", "if (false) {"),
                 new Change("} else if (state.log().contains(last)) {", "} else if (false) {"))
@@ -189,7 +190,7 @@ class PlantedBugsTest {
                 .isTrue();
     }
 
-    /// Otherwise a hunt that always finds something would pass.
+    /// Otherwise a simulator that always reports a violation would pass.
     @Test
     void findsNothingWhereNothingIsWrong() throws Exception {
         var seedSimulation = seedSimulation(PlantedBug.inCore("nothing", "Outbox"));
@@ -199,7 +200,7 @@ class PlantedBugsTest {
         }
     }
 
-    @SuppressWarnings("unchecked") // A hunt, of another class loader.
+    @SuppressWarnings("unchecked") // Loaded by another class loader.
     private static LongFunction<String> seedSimulation(PlantedBug bug) throws Exception {
         return (LongFunction<String>)
                 PatchedClassLoader.of(bug)

@@ -6,7 +6,7 @@ import io.balsa.raft.testkit.simulation.SystemUnderTest;
 import java.util.function.LongFunction;
 
 /// Runs one seed with the copy of Balsa that this class was loaded with. Returns the name of the
-/// broken property, empty when all is well.
+/// violated property, or an empty string.
 public final class SeedSimulation implements LongFunction<String> {
     @Override
     public String apply(long seed) {

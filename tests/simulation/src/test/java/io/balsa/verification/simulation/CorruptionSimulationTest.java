@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Bit rot and lost and misdirected writes at random places, while everything else goes wrong, too.
+/// Bit rot and lost and misdirected writes at random positions, in addition to all other faults.
 class CorruptionSimulationTest {
     private static final SystemUnderTest<?> BALSA =
             SystemUnderTest.of(KvRegisters::new).withFileCorruption();
@@ -37,7 +37,7 @@ class CorruptionSimulationTest {
 
     /// Deltas are hit, too, but too rarely to count on it in so few seeds.
     private static List<String> wanted() {
-        var wanted = new ArrayList<>(List.of("members: replaces its log after random damage"));
+        var wanted = new ArrayList<>(List.of("members: replaces its log after random corruption"));
         for (var corruption : List.of("BIT_ROT", "LOST_WRITE", "MISDIRECTED_WRITE")) {
             for (var file : List.of("log", "ballot", "snapshot")) {
                 wanted.add("members: has %s in a %s file".formatted(corruption, file));

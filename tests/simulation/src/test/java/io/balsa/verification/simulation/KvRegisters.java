@@ -47,7 +47,7 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
         this.store = store;
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // They are never compared.
     private record Applied(EntryId id, byte[] command) {}
 
     KvStore store() {
@@ -69,7 +69,8 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
                     case Action.CompareAndSet(var expected, var value) ->
                             Operation.Txn.compareAndSet(
                                     List.of(compare(key, expected)), key, Bytes.of(value));
-                    case Action.Get() -> throw new IllegalArgumentException("a get is no command");
+                    case Action.Get() ->
+                            throw new IllegalArgumentException("a get is not a command");
                 });
     }
 
@@ -89,7 +90,7 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
                     KvResult.LeaseResult _,
                     KvResult.SettingResult _,
                     KvResult.Rejected _ ->
-                    throw new AssertionError(action + " is answered with " + result);
+                    throw new AssertionError(action + " returned " + result);
         };
     }
 
@@ -100,7 +101,7 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
             return new Result.Value(
                     keyValues.isEmpty() ? null : keyValues.getFirst().value().text());
         }
-        throw new AssertionError("a range query is answered with a range");
+        throw new AssertionError("a range query must return a range");
     }
 
     @Override
@@ -133,13 +134,13 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
         return stored == 0 ? null : new Commands(stored);
     }
 
-    /// Makes one list of all.
+    /// Concatenates all lists of commands.
     @Override
     public SnapshotMerger merger() {
         return (snapshot, out) -> write(new DataOutputStream(out), read(snapshot.get()));
     }
 
-    /// The present commands from one on.
+    /// The current commands from a given position on.
     private final class Commands implements StateView {
         private final List<Applied> past;
         private final int end = history.size();

@@ -7,7 +7,7 @@ import io.balsa.raft.testkit.simulation.OperatorTask;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the seeds of a build must meet, by the names in [Coverage]. It shows that faults have an
+/// What the seeds of a build must cover, by the names in [Coverage]. It shows that faults have an
 /// effect, that the operator's requests succeed, and that members reach states that only faults
 /// cause.
 final class RequiredCoverage {
@@ -21,14 +21,14 @@ final class RequiredCoverage {
                     "members: fails while it starts",
                     "members: loses its disk",
                     "members: pauses",
-                    "members: stops by itself for its disk",
-                    "members: cannot start for its disk",
-                    "requests: refused: DiskFull",
+                    "members: stops because of its disk",
+                    "members: cannot start because of its disk",
+                    "requests: rejected: DiskFull",
                     "requests: outcome unknown",
                     "torn writes",
                     "truncations",
                     "reverted members isolated",
-                    "damaged logs replaced together");
+                    "corrupt logs replaced together");
 
     /// Effects of the operator's requests, and of members that fall behind.
     private static final List<String> OPERATOR_EFFECTS =
@@ -36,10 +36,10 @@ final class RequiredCoverage {
                     "memberships changed",
                     "learners promoted",
                     "joint memberships ended by a later leader",
-                    "leaderships handed over",
-                    "leaderships given up for a disk",
-                    "transfers refused",
-                    "reverted members allowed back",
+                    "leaderships transferred",
+                    "step-downs for a faulty disk",
+                    "transfers rejected",
+                    "reverted members readmitted",
                     "snapshots installed",
                     "snapshots merged",
                     "states restored",
@@ -48,7 +48,7 @@ final class RequiredCoverage {
 
     private RequiredCoverage() {}
 
-    /// What the seeds met too rarely.
+    /// What the seeds covered too rarely.
     static List<String> uncovered(Coverage coverage) {
         var faults = Stream.of(Fault.values()).map(Fault::name);
         var tasks = Stream.of(OperatorTask.values()).map(task -> "operator: " + task);

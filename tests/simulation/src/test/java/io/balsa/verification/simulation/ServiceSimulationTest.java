@@ -66,8 +66,8 @@ class ServiceSimulationTest {
                 List.of(
                         "confirmed renewals",
                         "keys with a lease",
-                        "leases that ended",
-                        "leases that ended in several steps",
+                        "leases that expired",
+                        "leases that expired in several steps",
                         "watched revisions")) {
             assertThat(coverage.of(wanted)).as("%s of%n%s", wanted, coverage).isGreaterThan(SEEDS);
         }

@@ -26,14 +26,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Clients that keep leases while members fail, and members that end them by their own clocks.
+/// Clients that keep leases alive while members fail, and members that expire them by their own
+/// clocks.
 ///
-/// No lease ends before its time has passed since its client sent the last renewal that was
-/// confirmed. Once nobody renews them, all end soon.
+/// No lease expires before its TTL has passed since its client sent the last confirmed renewal.
+/// Once renewals stop, all leases expire promptly.
 final class SimulatedLeases implements SimulatedService<KvResult> {
     private static final long MILLISECOND = 1_000_000;
 
-    /// How often a member looks for leases whose time is over.
+    /// How often a member checks for expired leases.
     private static final long POLL_NANOS = 50 * MILLISECOND;
 
     private static final int HOLDERS = 3;
@@ -105,7 +106,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
             } else if (present.remove(holder.id)) {
                 holder.onEnd();
                 if (lease != null) {
-                    world.coverage().count("leases that ended in several steps");
+                    world.coverage().count("leases that expired in several steps");
                 }
             }
         }
@@ -128,7 +129,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                         .orElseThrow();
         for (var holder : holders) {
             if (store(leader).lease(holder.id) != null) {
-                throw new Violation("LeasesEnd", "lease " + holder.id + " lives on");
+                throw new Violation("LeasesEnd", "lease " + holder.id + " has not expired");
             }
         }
         var keys = RangeQuery.of(KeyRange.prefix(Bytes.of(PREFIX)));
@@ -166,7 +167,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                     _ -> world.coverage().count("keys with a lease"));
         }
 
-        /// Three times in each TTL. Some clients vanish, and begin anew later.
+        /// Three times per TTL. Some clients vanish, and start over later.
         private void renewLater() {
             var isVanishing = world.random().nextInt(20) == 0;
             var pause = (isVanishing ? 2 * ttlMillis : ttlMillis / 3) * MILLISECOND;
@@ -216,9 +217,9 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                     });
         }
 
-        /// A member has applied the end of the lease.
+        /// A member has applied the expiry of the lease.
         void onEnd() {
-            world.coverage().count("leases that ended");
+            world.coverage().count("leases that expired");
             var lived = world.time().now() - confirmed;
             var least = ttlMillis * MILLISECOND / (1 + world.clockDrift()) - 2 * MILLISECOND;
             if (confirmed >= 0 && lived < least) {
@@ -226,7 +227,7 @@ final class SimulatedLeases implements SimulatedService<KvResult> {
                         .accept(
                                 new Violation(
                                         "LeasesLive",
-                                        "lease %d of %d ms ended %d ms after a renewal"
+                                        "lease %d of %d ms expired %d ms after a renewal"
                                                 .formatted(id, ttlMillis, lived / MILLISECOND)));
             }
         }

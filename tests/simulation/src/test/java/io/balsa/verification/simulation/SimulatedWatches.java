@@ -9,8 +9,8 @@ import io.balsa.raft.testkit.simulation.SimulatedService;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Readers of the changes, who go on at another member whenever they like. Each sees every revision
-/// once, whole and in order, and all see the same.
+/// Watchers that switch to another member at random. Each sees every revision exactly once,
+/// complete and in order, and all see the same.
 final class SimulatedWatches implements SimulatedService<KvResult> {
     private static final long PAUSE_NANOS_MAX = 300_000_000;
     private static final int READERS = 3;
@@ -41,7 +41,7 @@ final class SimulatedWatches implements SimulatedService<KvResult> {
     @Override
     public void end() {}
 
-    /// Everybody catches up, at every member.
+    /// Every watcher catches up, on every member.
     @Override
     public void check() {
         for (var member : members) {
@@ -50,7 +50,7 @@ final class SimulatedWatches implements SimulatedService<KvResult> {
             }
         }
         if (readers.stream().anyMatch(reader -> reader.count != seen.size())) {
-            throw new Violation("WatchesAreComplete", "somebody has not seen all revisions");
+            throw new Violation("WatchesAreComplete", "a watcher has not seen all revisions");
         }
         world.coverage().add("watched revisions", seen.size());
     }

@@ -30,7 +30,7 @@ class SimulationTest {
     private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);
     private static final Path TRACES = Path.of("target", "simulation");
 
-    /// What the successful runs of all seeds met.
+    /// The coverage of all successful runs.
     private final Coverage coverage = new Coverage();
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
@@ -108,7 +108,7 @@ class SimulationTest {
         assertThat(printed).isEqualTo(PrintDigests.digests());
     }
 
-    /// The program of the other process.
+    /// The main class of the other process.
     static final class PrintDigests {
         private PrintDigests() {}
 

@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Runs far more seeds than a build, on all cores: `mvn -Psoak -pl tests/simulation -am verify`.
-/// Prints the speed and what the seeds met. `-Dsim.meets="reverted members isolated"` also prints
-/// the seeds that met this; `|` separates several.
+/// Prints the speed and the coverage. `-Dsim.meets="reverted members isolated"` also prints the
+/// seeds that covered this; `|` separates several.
 @Tag("soak")
 class SoakTest {
     private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);
@@ -72,7 +72,7 @@ class SoakTest {
             }
             for (var wanted : WANTED) {
                 if (report.coverage().of(wanted) > 0) {
-                    System.out.printf("%d meets: %s%n", seed, wanted);
+                    System.out.printf("%d covers: %s%n", seed, wanted);
                 }
             }
             if (seed % REPORT_EVERY == 0) {

@@ -1,5 +1,5 @@
-/// Whole groups with faults that are drawn from a seed: some hundred seeds in every build,
-/// thousands with the profile `soak`. Start with `SimulationTest`.
+/// Whole groups with faults drawn from a seed: a few hundred seeds in every build, thousands with
+/// the profile `soak`. Start with `SimulationTest`.
 @NullMarked
 package io.balsa.verification.simulation;
 

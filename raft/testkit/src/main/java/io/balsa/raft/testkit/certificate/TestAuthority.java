@@ -43,7 +43,7 @@ public final class TestAuthority {
                             .setIsCertificateAuthority(true)
                             .buildSelfSigned());
         } catch (Exception failure) {
-            throw new IllegalStateException("no authority could be made", failure);
+            throw new IllegalStateException("cannot create the certificate authority", failure);
         }
     }
 
@@ -52,8 +52,7 @@ public final class TestAuthority {
         return issue(name, Duration.ofHours(1));
     }
 
-    /// A certificate for a process on loopback, valid for another time, which may have passed
-    /// already.
+    /// A certificate for a process on loopback, valid for `validity`, which may be negative.
     public Issued issue(String name, Duration validity) {
         return issue(name, validity, new CertificateBuilder());
     }
@@ -89,11 +88,11 @@ public final class TestAuthority {
                             .buildIssuedBy(own);
             return new Issued(issued.getCertificatePEM(), issued.getPrivateKeyPEM());
         } catch (Exception failure) {
-            throw new IllegalStateException("no certificate could be made", failure);
+            throw new IllegalStateException("cannot issue the certificate", failure);
         }
     }
 
-    /// Its own certificate in PEM form. Whoever trusts it trusts all certificates that it issued.
+    /// The CA certificate in PEM form. Trusting it means trusting all certificates that it issued.
     public String certificate() {
         return own.getCertificatePEM();
     }

@@ -78,20 +78,21 @@ public final class GroupLogs {
         }
     }
 
-    /// Is `entry` certain to stay? The leader that commits it may not have said so: it may end in
-    /// the same turn, and it applies nothing that its own disk lacks.
+    /// Whether `entry` can no longer be lost. The leader that commits it may not have announced
+    /// that: it may crash in the same step, and it applies nothing that its own disk lacks.
     public boolean isCommitted(MembershipEntry entry) {
         return committed.contains(entry.id()) || isOnQuorum(entry.id(), entry.membership());
     }
 
-    /// Is `entry` on the disks of a majority of each set of voters (§6)? This does not use the code
-    /// under test.
+    /// Whether `entry` is on the disks of a majority of each voter set (§6). This does not use the
+    /// code under test.
     public boolean isOnQuorum(EntryId entry, Membership membership) {
         return !membership.isEmpty()
                 && membership.voterSets().stream().allMatch(voters -> isOnMajority(entry, voters));
     }
 
-    /// Is `entry` on the disks of a majority of these voters, or was it before a disk was lost?
+    /// Whether `entry` is on the disks of a majority of these voters, or was before a disk was
+    /// lost.
     public boolean isOnMajority(EntryId entry, Set<MemberId> voters) {
         var holders = voters.stream().filter(voter -> of(voter).hasHeld(entry)).count();
         return 2 * holders > voters.size();

@@ -39,8 +39,8 @@ public final class MemberLog {
         return onDisk;
     }
 
-    /// Was this entry on the member's present disk, or on the one that it lost last? Others may
-    /// have learned of it then.
+    /// Whether this entry is on the member's current disk, or was on the one that it lost last.
+    /// Others may have learned of it then.
     public boolean hasHeld(EntryId entry) {
         return onDisk.contains(entry) || onLostDisk.contains(entry);
     }

@@ -9,8 +9,8 @@ import io.balsa.raft.core.MembershipEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The memberships in one member's log. The last one is in force (§6). Before the first entry there
-/// is none.
+/// The memberships in one member's log. The last one is in effect (§6). Before the first entry
+/// there is none.
 public final class MembershipHistory {
     private final List<MembershipEntry> entries = new ArrayList<>();
     private Membership before = Membership.NONE;
@@ -22,12 +22,12 @@ public final class MembershipHistory {
         return unmodifiableList(entries);
     }
 
-    /// The membership in force.
+    /// The membership in effect.
     public Membership latest() {
         return entries.isEmpty() ? Membership.NONE : entries.getLast().membership();
     }
 
-    /// The membership that was in force before the member's latest effects.
+    /// The membership that was in effect before the member's latest effects.
     public Membership beforeLatestEffects() {
         return before;
     }

@@ -13,8 +13,8 @@ import io.balsa.raft.node.RaftState;
 
 import java.util.List;
 
-/// A rule that must always hold in a group. It is told everything that happens, and throws a
-/// [Violation] when the rule is broken. [GroupLogs] is updated before each call.
+/// An invariant of a group. It is notified of everything that happens, and throws a [Violation]
+/// when it is broken. [GroupLogs] is updated before each call.
 public interface Property {
     /// A member has opened its log, with this content.
     default void onStarted(MemberId member, RecoveredLog recovery, List<Entry> entries) {}
@@ -25,7 +25,7 @@ public interface Property {
     /// A member's core has processed an event.
     default void onEvent(MemberId member, Event event) {}
 
-    /// A member's core has returned effects, which are not carried out yet.
+    /// A member's core has returned effects, which are not executed yet.
     default void onEffects(MemberId member, List<Effect> effects) {}
 
     /// A member has sent a message of the protocol.

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Checks all properties of a group. It updates the [GroupLogs] and passes every event on. It
-/// remembers the first violation, wherever it was thrown.
+/// Checks all properties of a group. It updates the [GroupLogs] and forwards every event. It
+/// records the first violation, wherever it was thrown.
 public final class PropertyChecker {
     private final GroupLogs groupLogs;
     private final List<Property> properties;
@@ -70,8 +70,8 @@ public final class PropertyChecker {
         tell(property -> property.onDiskLost(member));
     }
 
-    /// The log of a member was damaged. The member has replaced it by an empty one, and remembers
-    /// its promises.
+    /// A member's log was corrupt. The member has replaced it with an empty one, and kept its
+    /// ballot.
     public void onLogReplaced(MemberId member, Ballot ballot) {
         groupLogs.of(member).lose(ballot);
     }

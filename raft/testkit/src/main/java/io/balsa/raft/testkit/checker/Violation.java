@@ -1,6 +1,7 @@
 package io.balsa.raft.testkit.checker;
 
-/// A property was violated. This is an error, so that no member takes it for a failure of its own.
+/// A property was violated. This is an `Error`, so that no member handles it as a failure of its
+/// own.
 public final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 

@@ -100,7 +100,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
         }
     }
 
-    /// Does `operation` finish before the power fails?
+    /// Whether `operation` finishes before the power fails.
     private static boolean isDone(SimulatedDisk disk, DiskOperation operation) throws IOException {
         try {
             operation.run(disk);

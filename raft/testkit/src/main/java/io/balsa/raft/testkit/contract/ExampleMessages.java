@@ -134,7 +134,7 @@ public final class ExampleMessages {
                 new PeerMessage.ProposalRejected(13, new Rejection.Transferring(MemberId.of(3))),
                 new PeerMessage.ProposalRejected(14, new Rejection.DiskFull()),
                 new PeerMessage.ProposalRejected(14, new Rejection.DiskStalled()),
-                chunk(1_000, bytes("a piece of it")),
+                chunk(1_000, bytes("a chunk of it")),
                 chunk(0, bytes("")),
                 deltas(),
                 new PeerMessage.AppliedDigest(1_025, 2_048, -7, new StateDigest(1, -8), false),
@@ -150,7 +150,7 @@ public final class ExampleMessages {
     }
 
     private static PeerMessage deltas() {
-        var whole = (PeerMessage.SnapshotChunk) chunk(0, bytes("a piece of it"));
+        var whole = (PeerMessage.SnapshotChunk) chunk(0, bytes("a chunk of it"));
         var id = new SnapshotId(65, new EntryId(5, 70), 100, -1);
         return PeerMessage.SnapshotChunk.of(6, id, whole.metadata(), 0, whole.content());
     }

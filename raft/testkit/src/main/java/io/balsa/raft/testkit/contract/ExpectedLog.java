@@ -114,6 +114,6 @@ record ExpectedLog(Ballot ballot, EntryId base, long purged, List<Entry> entries
 
     @Override
     public String toString() {
-        return "%s from %s (or behind %d) to %d".formatted(ballot, base, purged, lastIndex());
+        return "%s from %s (or after %d) to %d".formatted(ballot, base, purged, lastIndex());
     }
 }

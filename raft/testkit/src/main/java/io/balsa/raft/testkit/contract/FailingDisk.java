@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A disk that fails once during a change and works again afterwards. The change is done, not done,
-/// or partly done. No store may trust such a disk any more.
+/// A disk that fails once during a change and works again afterwards. The change is applied, not
+/// applied, or partly applied. A store must not trust the disk after that.
 final class FailingDisk implements Disk {
     private final Disk disk;
     private final RandomGenerator random;

@@ -7,6 +7,6 @@ import java.io.OutputStream;
 final class FailingOutputStream extends OutputStream {
     @Override
     public void write(int value) throws IOException {
-        throw new IOException("no room in this test");
+        throw new IOException("simulated write failure");
     }
 }

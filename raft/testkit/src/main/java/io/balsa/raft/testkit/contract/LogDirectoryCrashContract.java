@@ -23,14 +23,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// The contract of a [LogStore] that does not use a [Disk] but files of its own, when the power
-/// fails during a write, and when data is damaged. To test yours, extend this class and implement
-/// how to open it in a folder.
+/// The contract of a [LogStore] that manages its own files instead of using a [Disk], under power
+/// failures during a write and under corruption. To test yours, extend this class and implement how
+/// to open it in a directory.
 ///
-/// The files are compared before and after each write. A power failure may have lost any part of
-/// what a write has appended. Everything before that was acknowledged. This says nothing about
-/// files that the store replaces or writes in the background, and nothing about a store that does
-/// not sync: only [LogStoreCrashContract] sees that.
+/// The files are compared before and after each write. A power failure may lose any part of what a
+/// write has appended; everything before that was acknowledged. This does not cover files that the
+/// store replaces or writes in the background, nor a missing fsync: only [LogStoreCrashContract]
+/// detects those.
 public abstract class LogDirectoryCrashContract {
     private static final int SEEDS = 3;
     private static final int CHANGES = 20;
@@ -41,8 +41,8 @@ public abstract class LogDirectoryCrashContract {
 
     @TempDir private Path directory;
 
-    /// Opens the store under test, or creates it in a new folder. Each write must be complete or
-    /// missing after a crash.
+    /// Opens the store under test, or creates it in a new directory. Each write must be atomic
+    /// across a crash.
     protected abstract LogStore open(Path directory) throws IOException;
 
     private LogStore checked(Path place) throws IOException {
@@ -179,7 +179,8 @@ public abstract class LogDirectoryCrashContract {
         }
     }
 
-    /// Begins anew if the log deletes a file meanwhile: those read before may still refer to it.
+    /// Starts over if the log deletes a file meanwhile: the files already read may still refer to
+    /// it.
     private static Map<String, byte[]> read(Path place) throws IOException {
         while (true) {
             try {

@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
-/// The contract of a [LogStore] on a [Disk] when the power fails at any moment, when the disk is
-/// full or fails, and when data is damaged. To test yours, extend this class and implement how to
-/// open it on a disk.
+/// The contract of a [LogStore] on a [Disk] under power failures at any point, a full or failing
+/// disk, and corruption. To test yours, extend this class and implement how to open it on a disk.
 ///
 /// Use small files of a few KiB. Otherwise the tests with a full disk prove nothing.
 public abstract class LogStoreCrashContract {
@@ -32,7 +31,7 @@ public abstract class LogStoreCrashContract {
     /// Opens the store under test, or creates it on an empty disk.
     protected abstract LogStore open(Disk disk) throws IOException;
 
-    /// The largest payload with which a write is complete or missing after a crash.
+    /// The largest payload for which a write is atomic across a crash.
     protected int atomicBytes() {
         return 1024;
     }
@@ -150,7 +149,7 @@ public abstract class LogStoreCrashContract {
 
     private static void assertDiskWasFull(int rejections) {
         assertThat(rejections)
-                .as("writes that a full disk had no room for: does the store open large files?")
+                .as("writes rejected by a full disk: does the store preallocate large" + " files?")
                 .isPositive();
     }
 
@@ -258,7 +257,7 @@ public abstract class LogStoreCrashContract {
         }
     }
 
-    /// Is the content unchanged, or the damage reported?
+    /// True if the content is unchanged, false if the corruption was reported.
     private boolean isUnchanged(LogWorkload workload, Disk disk) {
         try (var store = checked(disk)) {
             workload.expected().assertIsIn(store, workload.possible());

@@ -24,8 +24,7 @@ final class LogWorkload {
     private List<ExpectedLog> possible = List.of(expected);
     private long term = 1;
 
-    /// @param atomicBytes the largest payload with which a write is complete or missing after a
-    ///   crash
+    /// @param atomicBytes the largest payload for which a write is atomic across a crash
     /// @param payloadBytes the payload of a command is smaller than this
     record Sizes(int atomicBytes, int payloadBytes) {}
 
@@ -107,7 +106,7 @@ final class LogWorkload {
         return entries;
     }
 
-    /// A write that was not carried out yet.
+    /// A write that has not been performed yet.
     LogWrite afterwards() {
         term++;
         var index = expected.lastIndex() + 1;

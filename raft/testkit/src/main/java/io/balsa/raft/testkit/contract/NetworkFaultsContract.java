@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.stream.LongStream;
 
-/// What a transport over sockets must do when the network hangs or damages messages.
+/// The contract of a socket transport when the network stalls or corrupts messages.
 @Timeout(120)
 public abstract class NetworkFaultsContract {
     private static final MemberId ONE = MemberId.of(1);

@@ -18,7 +18,7 @@ public final class Polling {
         var begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - begin > TIMEOUT_NANOS) {
-                throw new AssertionError("waited in vain for: " + what);
+                throw new AssertionError("timed out waiting for: " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

@@ -20,9 +20,9 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.SplittableRandom;
 
-/// The contract of a [SnapshotStore] on a [Disk] when the power fails at any moment, when the disk
-/// is full or fails, and when data is damaged. To test yours, extend this class and implement how
-/// to open it on a disk.
+/// The contract of a [SnapshotStore] on a [Disk] under power failures at any point, a full or
+/// failing disk, and corruption. To test yours, extend this class and implement how to open it on a
+/// disk.
 public abstract class SnapshotStoreCrashContract {
     private static final int SEEDS = 30;
     private static final int FAILING_SEEDS = 10;
@@ -104,7 +104,7 @@ public abstract class SnapshotStoreCrashContract {
                 capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
-            assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
+            assertThat(capacity).as("the disk space that a snapshot needs").isPositive();
             assertThat(newest(store)).isEqualTo(2);
         }
     }
@@ -123,7 +123,7 @@ public abstract class SnapshotStoreCrashContract {
                 capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
-            assertThat(capacity).as("what a snapshot needs of the disk").isPositive();
+            assertThat(capacity).as("the disk space that a snapshot needs").isPositive();
             assertThat(newest(store)).isEqualTo(2);
         }
     }
@@ -140,7 +140,7 @@ public abstract class SnapshotStoreCrashContract {
                 try (var store = checked(disk)) {
                     runDespiteFailures(workload, store);
                 } catch (IOException reported) {
-                    assertThat(disk.hasFailed()).isTrue(); // Where it is opened or closed.
+                    assertThat(disk.hasFailed()).isTrue(); // It failed while opening or closing.
                 }
                 hasFailed = disk.hasFailed();
                 recover(workload, whole);

@@ -221,7 +221,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         try (var view = view(machine)) {
             assertThatThrownBy(() -> view.writeTo(new FailingOutputStream()))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("no room in this test");
+                    .hasMessageContaining("simulated write failure");
         }
         var expected = machine();
         apply(expected, 1, commands(21, COMMANDS));
@@ -241,7 +241,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                         new InputStream() {
                             @Override
                             public int read() throws IOException {
-                                throw new IOException("no more to read in this test");
+                                throw new IOException("simulated read failure");
                             }
 
                             @Override
@@ -252,7 +252,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                         });
         assertThatThrownBy(() -> machine().checked.restore(failing))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no more to read in this test");
+                .hasMessageContaining("simulated read failure");
     }
 
     private List<ByteBuffer> commands(long seed, int count) {

@@ -16,7 +16,7 @@ public abstract class StoreFixture<S> {
     /// Opens the store under test: a new one first, and the same again after it was closed.
     protected abstract S open() throws IOException;
 
-    /// Does the store keep its data when it is closed?
+    /// Whether the store keeps its data when it is closed.
     protected abstract boolean isDurable();
 
     abstract void close(S store) throws IOException;
@@ -38,7 +38,7 @@ public abstract class StoreFixture<S> {
 
     /// Closes the store and opens it again. Skips the test if it keeps no data.
     final void reopen() throws IOException {
-        assumeTrue(isDurable(), "the store forgets when it is closed");
+        assumeTrue(isDurable(), "the store is not durable");
         close(store);
         store = open();
     }

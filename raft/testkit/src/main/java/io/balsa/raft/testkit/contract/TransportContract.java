@@ -15,8 +15,8 @@ import java.util.ArrayList;
 
 /// The contract of every [Transport].
 ///
-/// A transport may lose and repeat messages. So the tests send until one arrives, and never count
-/// them.
+/// A transport may lose and duplicate messages. So the tests send until one arrives, and never
+/// count them.
 @Timeout(120)
 public abstract class TransportContract extends TransportLinksContract {
     /// More messages than any transport keeps for an unreachable member.

@@ -54,7 +54,7 @@ public abstract class TransportLinksContract extends TransportFixture {
 
         linkOfTwo.close();
         var nextLinkOfTwo = two.join(FIRST, second);
-        linkOfTwo.close(); // Once more, which must not end the link that took its place.
+        linkOfTwo.close(); // A second close must not affect the link that replaced it.
         deliver(link, ExampleMessages.appended(2), TWO, second);
         assertThatThrownBy(() -> two.join(FIRST, first)).isInstanceOf(IllegalStateException.class);
         nextLinkOfTwo.close();
@@ -125,7 +125,7 @@ public abstract class TransportLinksContract extends TransportFixture {
 
         link.members(members(THREE));
         sendUntil(
-                "what becomes of it",
+                "delivery or failure",
                 link,
                 TWO,
                 () ->

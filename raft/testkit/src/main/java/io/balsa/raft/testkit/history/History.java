@@ -7,8 +7,8 @@ import java.util.List;
 
 /// Records the operations of clients. Not thread-safe.
 ///
-/// An operation stays open, which means that it may or may not have happened, until it is ended
-/// with an answer, or called off because it certainly did not happen.
+/// An operation stays open, meaning that it may or may not have taken effect, until it is ended
+/// with a result, or discarded because it certainly did not.
 public final class History<I, O> {
     private final List<@Nullable RecordedOperation<I, O>> operations = new ArrayList<>();
 
@@ -21,7 +21,7 @@ public final class History<I, O> {
         return operations.size() - 1;
     }
 
-    /// Records the answer to an operation.
+    /// Records the result of an operation.
     public void end(int number, O output, long nowNanos) {
         var begun = open(number);
         var ended =

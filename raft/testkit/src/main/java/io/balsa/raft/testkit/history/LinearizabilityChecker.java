@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Decides whether a history is linearizable: whether each operation can be assigned a moment
-/// between its begin and its end, so that all answers are right if the operations happen one after
-/// the other at these moments (Herlihy and Wing).
+/// Decides whether a history is linearizable: whether each operation can be assigned an instant
+/// between its invocation and its response, such that all results are correct if the operations
+/// execute sequentially at these instants (Herlihy and Wing).
 ///
-/// The algorithm is that of Wing and Gong, with Lowe's memory of states that were tried before. A
-/// history is linearizable if the part for each key is (Herlihy and Wing's locality theorem), so
-/// each key is checked separately. An open operation may take effect at any time after its begin,
+/// The algorithm is that of Wing and Gong, with Lowe's memoization of visited states. A history is
+/// linearizable if its subhistory for each key is (Herlihy and Wing's locality theorem), so each
+/// key is checked separately. An open operation may take effect at any time after its invocation,
 /// or never.
 public final class LinearizabilityChecker<S, I, O> {
     private final SequentialModel<S, I, O> model;

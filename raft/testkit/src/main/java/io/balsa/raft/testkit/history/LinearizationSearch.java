@@ -11,15 +11,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Searches for an order that explains all answered operations on one object. It is a depth-first
-/// search that places one operation on each level. Three rules shorten it without losing a
-/// solution:
+/// Searches for an order that explains all completed operations on one object. It is a depth-first
+/// search that places one operation per level. Three rules prune it without losing a solution:
 ///
 /// - The rest of the search depends only on the placed operations, the state, and what is [Owed].
 ///   So the same combination is not tried twice (Lowe).
 /// - A read that fits now is placed now, because it would not change anything later.
 /// - An open operation is placed only directly before one that needs it ([Owed]). Otherwise it
-///   could be moved to a later place, or left out.
+///   could be moved later, or left out.
 final class LinearizationSearch<S, I, O> {
     private final SequentialModel<S, I, O> model;
     private final List<RecordedOperation<I, O>> operations;
@@ -105,15 +104,16 @@ final class LinearizationSearch<S, I, O> {
         levels.push(new Level<>(state, owed, candidates()));
     }
 
-    /// Can `operation` be placed with this result? An open one can only if it changes the state.
+    /// Whether `operation` can be placed with this result. An open one can only if it changes the
+    /// state.
     private boolean explains(SequentialModel.Step<S, O> step, RecordedOperation<I, O> operation) {
         return operation.isOpen()
                 ? !step.state().equals(state)
                 : step.output().equals(operation.output());
     }
 
-    /// Does `operation`, with the result `with`, need the open operation that was placed directly
-    /// before it, if any?
+    /// Whether `operation`, with the result `with`, needs the open operation that was placed
+    /// directly before it, if any.
     private boolean isNeeded(RecordedOperation<I, O> operation, SequentialModel.Step<S, O> with) {
         if (owed == null) {
             return true;

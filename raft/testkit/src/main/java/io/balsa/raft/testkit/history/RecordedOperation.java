@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param client the client; it starts an operation when the last one has ended or is left open
 /// @param key the object
 /// @param returnedNanos [#NEVER] if it is open
-/// @param output the answer; null if it is open
+/// @param output the result; null if it is open
 public record RecordedOperation<I, O>(
         int client,
         String key,
@@ -17,19 +17,20 @@ public record RecordedOperation<I, O>(
         long invokedNanos,
         long returnedNanos,
         @Nullable O output) {
-    /// The end of an operation without an answer.
+    /// The return time of an operation without a result.
     public static final long NEVER = Long.MAX_VALUE;
 
     public RecordedOperation {
         if ((output == null) != (returnedNanos == NEVER)) {
-            throw new IllegalArgumentException("an operation has an answer once it returned");
+            throw new IllegalArgumentException(
+                    "an operation has a result if and only if it has returned");
         }
         if (returnedNanos < invokedNanos) {
             throw new IllegalArgumentException("an operation returns after it was invoked");
         }
     }
 
-    /// Is its result unknown?
+    /// Whether its result is unknown.
     public boolean isOpen() {
         return output == null;
     }

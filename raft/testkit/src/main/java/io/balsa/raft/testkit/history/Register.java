@@ -27,18 +27,18 @@ public final class Register
         record CompareAndSet(@Nullable String expected, String value) implements Action {}
     }
 
-    /// The answers of a register.
+    /// The results of operations on a register.
     public sealed interface Result {
-        /// The answer to [Action.Get].
+        /// The result of [Action.Get].
         record Value(@Nullable String value) implements Result {}
 
-        /// The answer to [Action.Put].
+        /// The result of [Action.Put].
         record Done() implements Result {}
 
-        /// The answer to [Action.Delete]: did the key exist?
+        /// The result of [Action.Delete]: whether the key existed.
         record Deleted(boolean existed) implements Result {}
 
-        /// The answer to [Action.CompareAndSet]: did the register contain the expected value?
+        /// The result of [Action.CompareAndSet]: whether the register contained the expected value.
         record Compared(boolean equal) implements Result {}
     }
 

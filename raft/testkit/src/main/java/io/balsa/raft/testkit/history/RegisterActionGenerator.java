@@ -12,7 +12,7 @@ public final class RegisterActionGenerator {
 
     /// A random operation.
     ///
-    /// @param value a value that was never used before, so that an answer shows which write it saw
+    /// @param value a unique value, so that a result shows which write it saw
     /// @param seen the last value that the client saw; a compare-and-set expects it, so that some
     ///   succeed
     public static Action draw(RandomGenerator random, String value, @Nullable String seen) {

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A proxy between two members that simulates network faults: it cuts connections, lets them hang,
-/// and damages data.
+/// A proxy between two members that simulates network faults: it cuts connections, stalls them, and
+/// corrupts data.
 public final class FaultProxy implements AutoCloseable {
     private static final int CHUNK_BYTES = 16 << 10;
 
@@ -70,7 +70,7 @@ public final class FaultProxy implements AutoCloseable {
         corruptAtBytes = bytes;
     }
 
-    /// From now on, nothing that a target answers arrives.
+    /// From now on, drops everything that the target sends back.
     public void dropResponses() {
         dropsResponses = true;
     }

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 /// Free ports on loopback, for members that must know each other's port before they start. If you
 /// can, bind port 0 instead.
 ///
-/// The ports are below the range from which systems choose ports themselves, so nobody else gets
-/// them before the member starts. Each process has its own range while it runs, because builds run
-/// the tests of several modules at once.
+/// The ports are below the ephemeral range, so the system does not assign them before the member
+/// starts. Each process reserves its own range while it runs, because builds run the tests of
+/// several modules in parallel.
 public final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int BEYOND = 32_000;
@@ -47,8 +47,8 @@ public final class FreePorts {
                 .collect(Collectors.joining(","));
     }
 
-    /// `count` different free ports. Ports that were chosen before come last, because a member that
-    /// is down for a moment needs its own again.
+    /// `count` distinct free ports. Ports that were chosen before come last, because a member that
+    /// is briefly down needs its own again.
     ///
     /// @throws UncheckedIOException if there are not enough
     public static synchronized List<Integer> choose(int count) {

@@ -24,7 +24,7 @@ public final class LoopbackNetwork<T extends Transport> implements TransportNetw
     public interface Opener<T> {
         /// Opens the transport of `member`.
         ///
-        /// @param isOtherCluster does it belong to another cluster?
+        /// @param isOtherCluster whether it belongs to another cluster
         /// @param addresses the address of each member, including itself, as `host:port`
         T open(MemberId member, boolean isOtherCluster, Map<MemberId, String> addresses)
                 throws IOException;

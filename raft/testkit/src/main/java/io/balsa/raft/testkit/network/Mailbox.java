@@ -36,7 +36,7 @@ public final class Mailbox implements Receiver {
         return List.copyOf(unreachable);
     }
 
-    /// Has `message` arrived, from any member?
+    /// Whether `message` has arrived, from any member.
     public boolean hasMessage(PeerMessage message) {
         return mail.stream().anyMatch(each -> each.message().equals(message));
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// A network for members in one process. Sending a message calls its receiver on the sender's
 /// thread. Only messages that are too large, or whose connection was cut, are lost.
 ///
-/// A receiver that answered at once would be called within its own call. So a receiver must store
-/// messages and answer later. Nothing needs to be closed at the end.
+/// A receiver that responded immediately would be reentered. So a receiver must queue messages and
+/// respond later. Nothing needs to be closed at the end.
 public final class MemoryNetwork implements TransportNetwork {
     /// The default limit for the entries, commands or snapshot data in one message.
     public static final long MESSAGE_BYTES_MAX = 16 << 20;
@@ -77,7 +77,7 @@ public final class MemoryNetwork implements TransportNetwork {
     void join(MemoryLink link) {
         if (links.putIfAbsent(new Place(link.group(), link.member()), link) != null) {
             throw new IllegalStateException(
-                    "member %s has joined group %d already: close its link first"
+                    "member %s has already joined group %d: close its link first"
                             .formatted(link.member(), link.group().value()));
         }
     }
@@ -88,7 +88,7 @@ public final class MemoryNetwork implements TransportNetwork {
 
     /// Delivers a message, or returns false.
     ///
-    /// @param reported the address that the sender uses for `to`
+    /// @param address the address that the sender uses for `to`
     boolean deliver(MemoryLink from, MemberId to, String reported, PeerMessage message) {
         var link = links.get(new Place(from.group(), to));
         if (link == null

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// A request for a change is carried out once, however often its message arrives. The operator
-/// never names an address again, so a member that returns to an earlier one was moved twice by the
-/// same request.
+/// A change request is applied exactly once, however often its message arrives. The operator never
+/// reuses an address, so a member that returns to an earlier one was moved twice by the same
+/// request.
 public final class ChangesAreMadeOnce implements Property {
     private final GroupLogs groupLogs;
     private final Map<MemberId, String> present = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class ChangesAreMadeOnce implements Property {
         if (earlier.contains(address)) {
             throw new Violation(
                     getClass(),
-                    "member %s moved from %s back to %s, which nobody asked for"
+                    "member %s moved from %s back to %s without a request"
                             .formatted(member, before, address));
         }
     }

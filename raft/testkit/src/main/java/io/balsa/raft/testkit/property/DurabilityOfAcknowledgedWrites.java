@@ -8,8 +8,8 @@ import io.balsa.raft.testkit.checker.Violation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A write that a client was told of is committed and on the disks of a majority of the voters. In
-/// the end, every member has it.
+/// An acknowledged write is committed and on the disks of a majority of the voters. Eventually,
+/// every member has it.
 public final class DurabilityOfAcknowledgedWrites implements Property {
     private final GroupLogs groupLogs;
     private final List<EntryId> acknowledged = new ArrayList<>();
@@ -29,7 +29,7 @@ public final class DurabilityOfAcknowledgedWrites implements Property {
         }
     }
 
-    /// Does every member have all of them? Call this when all members are up to date.
+    /// Checks that every member has all of them. Call this when all members are up to date.
     public void checkEveryoneHasAll() {
         for (var member : groupLogs.membership().members()) {
             for (var entry : acknowledged) {

@@ -49,7 +49,7 @@ public final class LeadersAreVoters implements Property {
         if (!effective.isVoter(leader)
                 && (isCommitted || !memberships.previous().isVoter(leader))) {
             throw new Violation(
-                    getClass(), "%s leads and is no voter of %s".formatted(leader, effective));
+                    getClass(), "%s leads but is not a voter of %s".formatted(leader, effective));
         }
         var supporters = new TreeSet<MemberId>();
         supporters.add(leader);
@@ -58,7 +58,7 @@ public final class LeadersAreVoters implements Property {
             if (2 * voters.stream().filter(supporters::contains).count() <= voters.size()) {
                 throw new Violation(
                         getClass(),
-                        "%s leads term %d by the votes of %s, no quorum of %s"
+                        ("%s leads term %d with the votes of %s, which are not a quorum of" + " %s")
                                 .formatted(leader, term, supporters, effective));
             }
         }

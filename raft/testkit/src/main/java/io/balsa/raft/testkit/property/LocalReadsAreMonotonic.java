@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Local reads of a running member never go back, and never show uncommitted data (Raft thesis §6.4
+/// Local reads of a running member are monotonic, and never show uncommitted data (Raft thesis §6.4
 /// calls them stale, not wrong).
 public final class LocalReadsAreMonotonic implements Property {
     private final GroupLogs groupLogs;
@@ -26,19 +26,19 @@ public final class LocalReadsAreMonotonic implements Property {
         seen.remove(member);
     }
 
-    /// `member` answers a local read, and reports `applied` as its applied index.
+    /// `member` serves a local read, and reports `applied` as its applied index.
     public void checkRead(MemberId member, long applied) {
         var before = seen.merge(member, applied, Math::max);
         if (applied < before) {
             throw new Violation(
                     getClass(),
-                    "%s answers a read with %d applied, and had %d applied before"
+                    "%s serves a read at applied index %d after one at %d"
                             .formatted(member, applied, before));
         }
         if (applied > groupLogs.committed().lastIndex()) {
             throw new Violation(
                     getClass(),
-                    "%s answers a read with %d applied, and no more than %d is committed"
+                    "%s serves a read at applied index %d, but only %d is committed"
                             .formatted(member, applied, groupLogs.committed().lastIndex()));
         }
     }

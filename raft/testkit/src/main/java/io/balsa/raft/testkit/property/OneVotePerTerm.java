@@ -15,7 +15,7 @@ public final class OneVotePerTerm implements Property {
 
     private record Ballot(MemberId voter, long term) {}
 
-    /// A member without its disk does not know its promises. The others must not count its votes.
+    /// A member that lost its disk has forgotten its votes. The others must not count them.
     @Override
     public void onDiskLost(MemberId member) {
         votes.keySet().removeIf(ballot -> ballot.voter().equals(member));

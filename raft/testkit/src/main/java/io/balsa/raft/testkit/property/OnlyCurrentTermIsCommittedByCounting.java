@@ -16,9 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A leader counts copies only for entries of its own term. Earlier entries are committed together
-/// with them (§5.4.2, Figure 8). A local property: its violation leads to overwritten committed
-/// entries.
+/// A leader counts replicas only for entries of its own term. Earlier entries are committed
+/// together with them (§5.4.2, Figure 8). A local property: its violation leads to overwritten
+/// committed entries.
 public final class OnlyCurrentTermIsCommittedByCounting implements Property {
     private final GroupLogs groupLogs;
     private final Map<MemberId, Long> known = new HashMap<>();
@@ -61,7 +61,7 @@ public final class OnlyCurrentTermIsCommittedByCounting implements Property {
         if (commit > leader.commitBefore && commit < leader.first.index()) {
             throw new Violation(
                     getClass(),
-                    "%s, the leader of term %d, commits %s by itself"
+                    "%s, the leader of term %d, commits %s by counting replicas"
                             .formatted(
                                     from,
                                     message.term(),

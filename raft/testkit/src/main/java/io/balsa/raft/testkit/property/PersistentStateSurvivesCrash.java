@@ -13,9 +13,9 @@ import io.balsa.raft.testkit.checker.Violation;
 import java.util.List;
 import java.util.Objects;
 
-/// After a crash, a member finds everything on its disk that was written before, in the same order.
-/// Of the write in progress it may find any beginning, and of purged entries any end. A local
-/// property: its violation leads to lost votes and entries.
+/// After a crash, a member recovers everything that was written before, in the same order. Of the
+/// write in progress it may recover any prefix, and of purged entries any suffix. A local property:
+/// its violation leads to lost votes and entries.
 public final class PersistentStateSurvivesCrash implements Property {
     private final GroupLogs groupLogs;
 
@@ -37,7 +37,7 @@ public final class PersistentStateSurvivesCrash implements Property {
         if (!isGood || !hasValidBase(memberLog, recovery)) {
             throw new Violation(
                     getClass(),
-                    "%s had %s and the log up to %s on its disk, and finds %s"
+                    "%s had %s and the log up to %s on its disk, but recovers %s"
                             .formatted(
                                     member,
                                     memberLog.ballotOnDisk(),

@@ -47,7 +47,7 @@ public final class PromisesAreDurable implements Property {
         if (!isKept && ballot.term() <= term) {
             throw new Violation(
                     getClass(),
-                    "%s promises %s its vote in term %d with the ballot %s on its disk"
+                    "%s grants %s its vote in term %d with the ballot %s on its disk"
                             .formatted(voter, candidate, term, ballot));
         }
     }

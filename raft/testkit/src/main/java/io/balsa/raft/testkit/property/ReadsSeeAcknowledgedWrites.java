@@ -20,12 +20,12 @@ public final class ReadsSeeAcknowledgedWrites implements Property {
         return acknowledged;
     }
 
-    /// A read was answered by a member whose applied index is `applied`.
+    /// A read was served by a member whose applied index is `applied`.
     public void checkRead(MemberId member, long floor, long applied) {
         if (applied < floor) {
             throw new Violation(
                     getClass(),
-                    "%s answers a read with %d applied, and %d was acknowledged before"
+                    ("%s serves a read at applied index %d, but %d was already" + " acknowledged")
                             .formatted(member, applied, floor));
         }
     }

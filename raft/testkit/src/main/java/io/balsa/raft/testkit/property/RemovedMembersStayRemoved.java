@@ -9,9 +9,9 @@ import io.balsa.raft.testkit.checker.Violation;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A removed member never becomes a member again, because its old promises must not count for
-/// another. Every removed member is listed as retired (Raft thesis §4.1 leaves this open; it is our
-/// rule).
+/// A removed member never becomes a member again, because its old votes and acknowledgements must
+/// not count for another. Every removed member is listed as retired (Raft thesis §4.1 leaves this
+/// open; it is our rule).
 public final class RemovedMembersStayRemoved implements Property {
     private final GroupLogs groupLogs;
     private final SortedSet<MemberId> retired = new TreeSet<>();

@@ -2,15 +2,15 @@ package io.balsa.raft.testkit.simulation;
 
 /// The faults of a simulation. Each affects members for a while.
 public enum Fault {
-    /// The member ends at once, with an incomplete write, and starts again later.
+    /// The member crashes, with a torn write, and restarts later.
     CRASH,
-    /// The same for all members at the same moment.
+    /// All members crash at the same instant.
     CRASH_OF_ALL,
-    /// The member stands still, and then continues as if nothing had happened.
+    /// The member's process is paused, and later resumes.
     PAUSE,
-    /// The network falls into two parts.
+    /// The network is partitioned in two.
     PARTITION,
-    /// One direction of the network fails: a member cannot be heard, or cannot hear, or cannot hear
+    /// One direction of the network fails: a member cannot send, or cannot receive, or cannot reach
     /// one other member.
     ONE_WAY_PARTITION,
     /// The disk becomes very slow.
@@ -21,8 +21,9 @@ public enum Fault {
     FULL_DISK,
     /// Reads fail. A member that needs one stops, and is started again later.
     UNREADABLE_DISK,
-    /// The member ends, and comes back with an empty disk and its old id. This happens to one
-    /// member at a time, until it has recovered: if a majority lost its disks, data would be lost.
+    /// The member crashes, and restarts with an empty disk and its old id. This happens to one
+    /// member at a time, until it has recovered: if a majority lost their disks, data would be
+    /// lost.
     LOST_DISK,
     /// The clock runs much too slow or too fast, and the member is usually cut off from the others
     /// as well. Safety must not depend on clocks. Only this fault exposes a leader that relies on

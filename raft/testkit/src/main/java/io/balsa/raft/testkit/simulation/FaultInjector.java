@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// Injects the faults of a scenario at random moments, and into leaders more often than into
-/// others.
+/// Injects the faults of a scenario at random times, and into leaders more often than into other
+/// members.
 final class FaultInjector {
     private static final int SLOWER_DISK = 100;
     private static final int LONG_OUTAGE_TIMEOUTS = 6;

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// What a disk does to data long after it has called it durable: in any file of the log and the
-/// snapshots, at any place.
+/// Silent corruption of durable data, at any position in any log or snapshot file.
 enum FileCorruption {
     /// One bit changes.
     BIT_ROT,
@@ -26,7 +25,7 @@ enum FileCorruption {
 
     private static final int SECTOR_BYTES = 512;
 
-    /// In the mark with which each frame of the log begins.
+    /// Part of the opening marker of each log frame.
     private static final String FRAME_START = "OPEN";
 
     private record Sector(String file, int position, int bytes) {
@@ -35,7 +34,7 @@ enum FileCorruption {
         }
     }
 
-    /// Damages a sector that holds something. Returns its file, or null if there is none.
+    /// Corrupts a non-empty sector. Returns its file, or null if there is none.
     @Nullable String inflict(SimulatedDisk disk, SplittableRandom random) throws IOException {
         var sectors = sectors(disk);
         if (sectors.isEmpty()) {
@@ -72,8 +71,8 @@ enum FileCorruption {
         }
     }
 
-    /// File by file. The last frame of the log loses no sector: no member can tell that from a
-    /// write that a crash interrupted (docs/internals/log-format.md, "What cannot be seen").
+    /// Grouped by file. The last frame of the log loses no sector: that is indistinguishable from a
+    /// torn write (docs/internals/log-format.md, "What cannot be detected").
     private List<List<Sector>> sectors(SimulatedDisk disk) throws IOException {
         var files = new ArrayList<List<Sector>>();
         var sparesAFrame = this != BIT_ROT;

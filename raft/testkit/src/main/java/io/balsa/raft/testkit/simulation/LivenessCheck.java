@@ -14,11 +14,11 @@ import java.util.Collections;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/// The second phase of a simulation: the faults are over, so the group must recover within a time
-/// limit. The last membership change completes, with all its voters. There is one leader, which is
-/// a voter. All members follow it, have the same data, and accept writes and reads. Removed members
-/// know that they were removed. (TLA+ would call this liveness; with a time limit it is a safety
-/// property.)
+/// The second phase of a simulation: the faults have stopped, so the group must recover within a
+/// timeout. The last membership change completes, with all its voters. There is one leader, which
+/// is a voter. All members follow it, have the same data, and accept writes and reads. Removed
+/// members know that they were removed. (TLA+ would call this liveness; with a timeout it is a
+/// safety property.)
 final class LivenessCheck<R> {
     private static final int RECOVERY_TIMEOUTS = 60;
 
@@ -45,25 +45,25 @@ final class LivenessCheck<R> {
     /// Returns when all of this is true.
     void run(SimulatedClient<R> client) {
         group.removedMembers().forEach(this::countUnlessAware);
-        await("a leader whom everybody follows", this::isAgreed);
+        await("a leader that all members follow", this::isAgreed);
         var members = group.currentMembers();
         for (var member : members) {
             var write = new Action.Put("after-" + member.id());
             submit(client, member, new Request("k0", write));
         }
-        await("an answer to a write through each member", () -> outstanding == 0);
+        await("a response to a write through each member", () -> outstanding == 0);
         for (var member : members) {
             for (var key = 0; key < scenario.keys(); key++) {
                 submit(client, member, new Request("k" + key, new Action.Get()));
             }
         }
-        await("an answer to a read of each key at each member", () -> outstanding == 0);
+        await("a response to a read of each key at each member", () -> outstanding == 0);
         await("equal state on all members", () -> isAgreed() && isEqual());
         group.removedMembers().stream()
                 .filter(member -> !canLearnOfRemoval(member))
                 .toList()
                 .forEach(group::dismiss);
-        await("removed member that knows it", this::areRemovedAware);
+        await("all removed members to learn of their removal", this::areRemovedAware);
         awaitDigestExchange();
     }
 
@@ -74,13 +74,13 @@ final class LivenessCheck<R> {
     }
 
     /// While a majority of the voters have working disks, the group accepts writes, whatever the
-    /// other disks do, including the leader's. When these work again, the group recovers
+    /// other disks do, including the leader's. When those work again, the group recovers
     /// completely.
     ///
-    /// This holds only when all voters count. A member that lost its disk is not part of a majority
-    /// until a leader has sent it everything and told it so.
+    /// This holds only when all voters are proven. A member that lost its disk is not part of a
+    /// majority until a leader has caught it up and notified it.
     void runWithFaultyDisks(SimulatedClient<R> client, RandomGenerator random) {
-        await("a group in which all voters count, and know it", this::allVotersProven);
+        await("all voters to be proven", this::allVotersProven);
         var voters =
                 new ArrayList<>(
                         group.currentMembers().stream()
@@ -99,25 +99,25 @@ final class LivenessCheck<R> {
         for (var write = 0; write < FAULTY_DISK_WRITES; write++) {
             var value = new Action.Put("without-" + faulty.size() + "-" + write);
             submit(client, voters.getLast(), new Request("k0", value));
-            await("an answer to a write", FAULTY_DISK_TIMEOUTS, () -> outstanding == 0);
+            await("a response to a write", FAULTY_DISK_TIMEOUTS, () -> outstanding == 0);
         }
         if (!faulty.isEmpty() && group.leader() != leader) {
-            group.coverage().count("leaderships given up for a disk");
+            group.coverage().count("step-downs for a faulty disk");
         }
         for (var member : faulty) {
             member.machine().disk().limitCapacity(Long.MAX_VALUE);
             member.machine().unhangDisk();
         }
-        await("equal state once all disks are well", () -> isAgreed() && isEqual());
+        await("equal state once all disks are healthy", () -> isAgreed() && isEqual());
     }
 
-    /// The logs of all voters but one are damaged, and that one has everything. The others remember
-    /// where their logs ended, so they elect it, and it sends them everything again.
+    /// Corrupts the logs of all voters but one, which has everything. The others remember where
+    /// their logs ended, so they elect it, and it resends everything.
     ///
-    /// Returns false if one of them does not know it, because the end was damaged, too.
+    /// Returns false if one of them does not remember, because the end of its log was also corrupt.
     boolean recoverCorruptLogs() {
-        await("a group in which all voters count, and know it", this::allVotersProven);
-        await("equal state before logs are damaged", () -> isAgreed() && isEqual());
+        await("all voters to be proven", this::allVotersProven);
+        await("equal state before logs are corrupted", () -> isAgreed() && isEqual());
         var voters = group.membership().voters();
         var corrupted =
                 group.currentMembers().stream()
@@ -126,12 +126,12 @@ final class LivenessCheck<R> {
                         .toList();
         var known = corrupted.stream().filter(SimulatedMember::loseLog).count();
         if (known < corrupted.size()) {
-            group.coverage().count("logs damaged at their end");
+            group.coverage().count("logs corrupted at their end");
             return false;
         }
-        group.coverage().add("damaged logs replaced together", known);
+        group.coverage().add("corrupt logs replaced together", known);
         corrupted.forEach(SimulatedMember::start);
-        await("equal state after logs were damaged", () -> allVotersProven() && isEqual());
+        await("equal state after logs were corrupted", () -> allVotersProven() && isEqual());
         return true;
     }
 
@@ -143,7 +143,7 @@ final class LivenessCheck<R> {
         var deadline = time.now() + timeouts * scenario.timing().electionMaxNanos();
         while (!condition.getAsBoolean()) {
             if (time.now() >= deadline) {
-                throw new Violation("Liveness", "there is still no " + what + ": " + states());
+                throw new Violation("Liveness", "timed out waiting for " + what + ": " + states());
             }
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             readmitIsolated();
@@ -151,7 +151,7 @@ final class LivenessCheck<R> {
         }
     }
 
-    /// The operator accepts all isolated members again.
+    /// The operator readmits all isolated members.
     private void readmitIsolated() {
         var leader = group.leader();
         if (leader != null) {
@@ -159,8 +159,8 @@ final class LivenessCheck<R> {
         }
     }
 
-    /// Repeats the request until there is an answer, or the member has left the group: an earlier
-    /// removal may have been carried out only now.
+    /// Retries the request until there is a response, or the member has left the group: an earlier
+    /// removal may only now have taken effect.
     private void submit(SimulatedClient<R> client, SimulatedMember<R> member, Request request) {
         outstanding++;
         client.submit(

@@ -92,12 +92,12 @@ final class MembershipChangeGenerator {
         return new MembershipChange.AddLearners(addresses(learners), random.nextBoolean());
     }
 
-    /// No voters at all, which must be refused.
+    /// No voters at all, which must be rejected.
     static MembershipChange nobody() {
         return new MembershipChange.ReplaceVoters(new TreeMap<>(), true);
     }
 
-    /// A former member with its old id, which must be refused.
+    /// A former member with its old id, which must be rejected.
     MembershipChange again(MemberId retired) {
         var addresses = new TreeMap<MemberId, String>();
         addresses.put(retired, newAddress());

@@ -22,7 +22,7 @@ record ObservedLogStore(LogStore store, MemberId member, PropertyChecker checker
     @Override
     public void write(LogWrite write) throws IOException {
         if (write.reset() != null) {
-            coverage.count("logs begun anew behind a snapshot");
+            coverage.count("logs reset to a snapshot");
         } else if (write.keepThrough() < checker.groupLogs().of(member).onDisk().lastIndex()) {
             coverage.count("truncations");
         }

@@ -26,7 +26,7 @@ record ObservedMember(
         switch (event) {
             case Event.SnapshotSaved _ -> coverage.count("snapshots built");
             case Event.SnapshotReceived _ -> coverage.count("snapshots received");
-            case Event.SnapshotFailed _ -> coverage.count("snapshots given up");
+            case Event.SnapshotFailed _ -> coverage.count("snapshot transfers abandoned");
             default -> {}
         }
         checker.onEvent(member, event);
@@ -53,22 +53,22 @@ record ObservedMember(
     private void count(Effect effect) {
         switch (effect) {
             case Effect.Blank _ -> coverage.count("elections won");
-            case Effect.Forward _ -> coverage.count("proposals passed on to the leader");
+            case Effect.Forward _ -> coverage.count("proposals forwarded to the leader");
             case Effect.ReadAt _ -> coverage.count("reads confirmed by a quorum");
-            case Effect.Reject _ -> coverage.count("proposals refused");
-            case Effect.RejectRead _ -> coverage.count("reads refused");
+            case Effect.Reject _ -> coverage.count("proposals rejected");
+            case Effect.RejectRead _ -> coverage.count("reads rejected");
             case Effect.Configure configured -> count(configured);
             case Effect.Accept _, Effect.Persist _, Effect.Send _, Effect.Commit _ -> {}
             case Effect.ChangeDone _ -> coverage.count("memberships changed");
-            case Effect.RejectChange _ -> coverage.count("membership changes refused");
-            case Effect.TransferDone _ -> coverage.count("leaderships handed over");
-            case Effect.RejectTransfer _ -> coverage.count("transfers refused");
+            case Effect.RejectChange _ -> coverage.count("membership changes rejected");
+            case Effect.TransferDone _ -> coverage.count("leaderships transferred");
+            case Effect.RejectTransfer _ -> coverage.count("transfers rejected");
             case Effect.SendSnapshot _ -> coverage.count("snapshots sent");
             case Effect.CancelSnapshot _ -> coverage.count("snapshots cancelled");
             case Effect.DiscardSnapshot _ -> coverage.count("snapshots discarded");
             case Effect.Restore _ -> coverage.count("snapshots installed");
-            case Effect.Purge _ -> coverage.count("purges wanted");
-            case Effect.RevertNoted _ -> coverage.count("reverted members allowed back");
+            case Effect.Purge _ -> coverage.count("purges requested");
+            case Effect.RevertNoted _ -> coverage.count("reverted members readmitted");
             case Effect.ReportRevert _ -> coverage.count("reverted members isolated");
         }
     }

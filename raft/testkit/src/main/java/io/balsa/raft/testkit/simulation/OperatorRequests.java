@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Sends requests of an operator and checks the answers.
+/// Sends an operator's requests and checks the responses.
 final class OperatorRequests<R> {
     private final SimulatedGroup<R> group;
 
@@ -22,13 +22,13 @@ final class OperatorRequests<R> {
         this.group = group;
     }
 
-    /// Requests a change from `member`. If the answer is success, the change must be committed and
+    /// Requests a change from `member`. If it reports success, the change must be committed and
     /// complete.
     void send(SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
         submit(member, change, expected, this::checkDone);
     }
 
-    /// Requests a change that must be refused.
+    /// Requests a change that must be rejected.
     void sendInvalid(
             SimulatedMember<R> member, MembershipChange change, @Nullable EntryId expected) {
         group.coverage().count("operator: INVALID_CHANGE");
@@ -41,7 +41,7 @@ final class OperatorRequests<R> {
                                 .fail(
                                         new Violation(
                                                 "OnlyWhatIsSafe",
-                                                "%s is answered with %s".formatted(change, done))));
+                                                "%s succeeded with %s".formatted(change, done))));
     }
 
     private void submit(
@@ -49,7 +49,7 @@ final class OperatorRequests<R> {
             MembershipChange change,
             @Nullable EntryId expected,
             Consumer<MembershipEntry> onDone) {
-        var description = "%s is asked for %s".formatted(member.id(), change);
+        var description = "%s receives the request %s".formatted(member.id(), change);
         group.note(description.hashCode(), description);
         member.reach((process, incarnation) -> {
             var membership = incarnation.node().membership();
@@ -74,7 +74,7 @@ final class OperatorRequests<R> {
         });
     }
 
-    /// Asks `member` to accept `lost` again with the data that it has.
+    /// Asks `member` to readmit `lost` with the data that it has.
     void sendAllowRevert(SimulatedMember<R> member, MemberId lost) {
         member.reach((process, incarnation) ->
                 observe(
@@ -107,13 +107,16 @@ final class OperatorRequests<R> {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         var reason = cause == null ? failure : cause;
         if (reason instanceof RaftException.ChangeRejected rejected) {
-            return "refused: " + rejected.reason().getClass().getSimpleName();
+            return "rejected: " + rejected.reason().getClass().getSimpleName();
         }
         if (!(reason instanceof RaftException)) {
             group.checker()
-                    .fail(new Violation("OnlyKnownFailures", "an operator is told " + reason));
+                    .fail(
+                            new Violation(
+                                    "OnlyKnownFailures",
+                                    "an operator request failed with " + reason));
         }
-        return "refused: " + reason.getClass().getSimpleName();
+        return "rejected: " + reason.getClass().getSimpleName();
     }
 
     private void checkDone(MembershipEntry done) {
@@ -122,7 +125,7 @@ final class OperatorRequests<R> {
                     .fail(
                             new Violation(
                                     "ChangesAreCommitted",
-                                    "%s is said to be done and is not".formatted(done)));
+                                    "%s is reported as done but is not".formatted(done)));
         }
     }
 }

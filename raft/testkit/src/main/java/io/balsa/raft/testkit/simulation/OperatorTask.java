@@ -15,20 +15,20 @@ public enum OperatorTask {
     REPLACE_VOTERS,
     REMOVE_LEARNERS,
     SET_ADDRESS,
-    /// Requests something that must be refused: no voters, a used id, or a change of an outdated
-    /// membership.
+    /// Requests something that must be rejected: no voters, a retired id, or a change of an
+    /// outdated membership.
     INVALID_CHANGE,
-    /// Accepts an isolated member again, or replaces it.
+    /// Readmits an isolated member, or replaces it.
     READMIT,
     /// Transfers leadership.
     TRANSFER,
-    /// Lets a member campaign, with or without a pre-vote.
+    /// Triggers an election, with or without a pre-vote.
     ELECT,
     HEARTBEAT,
-    /// Forbids a member to campaign or to send heartbeats, for a while.
+    /// Disables a member's elections or heartbeats for a while.
     SWITCH,
-    /// Lets a member take a snapshot now.
+    /// Triggers a snapshot.
     SNAPSHOT,
-    /// Lets a member purge its log.
+    /// Triggers a purge of a member's log.
     PURGE
 }

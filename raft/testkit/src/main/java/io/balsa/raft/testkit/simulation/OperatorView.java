@@ -5,7 +5,7 @@ import io.balsa.raft.core.Membership;
 
 import org.jspecify.annotations.Nullable;
 
-/// What an operator sees when asking one member. It may be out of date.
+/// The membership as an operator sees it on one member. It may be stale.
 record OperatorView<R>(SimulatedMember<R> member, Membership membership, EntryId membershipId) {
     /// The state of `first`, or else of `second`; null if neither runs.
     static <R> @Nullable OperatorView<R> of(

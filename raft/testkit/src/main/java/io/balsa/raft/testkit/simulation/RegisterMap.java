@@ -37,7 +37,8 @@ public final class RegisterMap implements RegisterStateMachine<Result> {
                     case Action.Delete() -> join("delete", key, NOTHING, NOTHING);
                     case Action.CompareAndSet(var expected, var value) ->
                             join("compare", key, value, expected == null ? NOTHING : expected);
-                    case Action.Get() -> throw new IllegalArgumentException("a get is no command");
+                    case Action.Get() ->
+                            throw new IllegalArgumentException("a get is not a command");
                 };
         return UTF_8.encode(text);
     }

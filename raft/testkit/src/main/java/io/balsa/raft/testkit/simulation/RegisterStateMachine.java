@@ -11,13 +11,13 @@ import java.nio.ByteBuffer;
 ///
 /// @param <R> the result of a command
 public interface RegisterStateMachine<R> extends StateMachine<R> {
-    /// The command that carries out `action` on `key`. `action` is never a [Register.Action.Get].
+    /// The command that performs `action` on `key`. `action` is never a [Register.Action.Get].
     ByteBuffer command(String key, Register.Action action);
 
-    /// What the client of such a command is told.
+    /// The result that the client of such a command sees.
     Register.Result toResult(Register.Action action, R result);
 
-    /// The present value of `key`.
+    /// The current value of `key`.
     Register.Result read(String key);
 
     /// A number that is equal if two members have the same data, and almost always differs

@@ -20,10 +20,10 @@ public final class Seeds {
                 : LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", DEFAULT_COUNT));
     }
 
-    /// Runs a seed, and throws the violation that it finds. Then, or with `-Dsim.trace`, all events
-    /// are in a file in `directory`.
+    /// Runs a seed, and throws the violation that it finds. In that case, or with `-Dsim.trace`,
+    /// all events are written to a file in `directory`.
     ///
-    /// @return how often things happened, if there was no violation
+    /// @return the coverage, if there was no violation
     public static <R> Coverage verify(long seed, SystemUnderTest<R> systemUnderTest, Path directory)
             throws IOException {
         var report = Simulation.run(seed, systemUnderTest);

@@ -24,8 +24,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A simulated client. It sends random requests to random members, one after the other, and gives
-/// up waiting after a while.
+/// A simulated client. It sends random requests to random members, one at a time, each with a
+/// timeout.
 final class SimulatedClient<R> {
     private static final double ELECTION_TIMEOUTS_MAX = 4;
 
@@ -45,7 +45,7 @@ final class SimulatedClient<R> {
             ReadsSeeAcknowledgedWrites reads,
             LocalReadsAreMonotonic localReads) {}
 
-    /// One request, until it is answered or given up.
+    /// One request, until it completes or times out.
     private final class Request {
         final String key;
         final Action action;
@@ -115,14 +115,15 @@ final class SimulatedClient<R> {
         submit(member, key, action, _ -> begin());
     }
 
-    /// Sends one request to one member. When it is over, calls `then` with whether it was answered.
+    /// Sends one request to one member. When it ends, calls `then` with whether there was a
+    /// response.
     void submit(SimulatedMember<R> member, String key, Action action, Consumer<Boolean> then) {
         var request = new Request(key, action, then);
         group.trace()
                 .note(
                         Fingerprint.mix(member.id().value(), request.entry),
-                        () -> "client " + number + " asks " + member.id() + " " + action);
-        shared.time().after(timeoutNanos(), () -> request.end("given up", false, () -> {}));
+                        () -> "client " + number + " sends " + member.id() + " " + action);
+        shared.time().after(timeoutNanos(), () -> request.end("timed out", false, () -> {}));
         shared.time()
                 .after(
                         travel(),
@@ -174,7 +175,7 @@ final class SimulatedClient<R> {
                 : Consistency.LINEARIZABLE;
     }
 
-    /// Reads a member's own state, which may be old but never wrong.
+    /// Reads a member's local state, which may be stale but never wrong.
     private void readLocally(SimulatedMember<R> member, String key) {
         member.reach((process, incarnation) -> {
             var _ =
@@ -221,7 +222,10 @@ final class SimulatedClient<R> {
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(reason instanceof RaftException rejection)) {
-            group.checker().fail(new Violation("OnlyKnownFailures", "a client is told " + reason));
+            group.checker()
+                    .fail(
+                            new Violation(
+                                    "OnlyKnownFailures", "a client request failed with " + reason));
         } else if (rejection.mayHaveHappened()) {
             shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
         } else {
@@ -243,7 +247,7 @@ final class SimulatedClient<R> {
     }
 
     private void reject(Request request, String why) {
-        request.end("refused: " + why, false, () -> shared.history().discard(request.entry));
+        request.end("rejected: " + why, false, () -> shared.history().discard(request.entry));
     }
 
     /// Long enough for an election, or very short.

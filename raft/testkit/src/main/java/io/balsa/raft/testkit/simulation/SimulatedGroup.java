@@ -35,7 +35,7 @@ final class SimulatedGroup<R> {
     private final List<SimulatedMember<R>> members = new ArrayList<>();
     private int lastNumber;
 
-    /// The surroundings of a group.
+    /// The environment of a group.
     record Environment(
             SimulatedTime time, Trace trace, Coverage coverage, PropertyChecker checker) {}
 
@@ -93,7 +93,7 @@ final class SimulatedGroup<R> {
         return new DriftingClock(random.nextLong(CLOCK_OFFSET_MAX), 1 + drift);
     }
 
-    /// All members that are not stopped for good, in the order in which they were added.
+    /// All members that are not permanently stopped, in the order in which they were added.
     List<SimulatedMember<R>> members() {
         return members;
     }
@@ -131,14 +131,14 @@ final class SimulatedGroup<R> {
         return members.stream().filter(member -> !used.contains(member.id())).toList();
     }
 
-    /// Stops a member for good.
+    /// Stops a member permanently.
     void dismiss(SimulatedMember<R> member) {
         member.dismiss();
         members.remove(member);
     }
 
-    /// May `member` lose its disk? Only if all others have what they acknowledged, and if it is
-    /// less than a majority of any set of voters that may decide.
+    /// Whether `member` may lose its disk: only if all others have what they acknowledged, and it
+    /// is less than a majority of every voter set that may decide.
     boolean canSpareDiskOf(SimulatedMember<?> member) {
         return member.isProven()
                 && membership().isVoter(member.id())

@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
 final class SimulatedMember<R> {
     private static final MemberId BOOTSTRAPPER = MemberId.of(1);
 
-    /// In the first frame of a log's first file, behind its header.
+    /// In the first frame of a log's first file, after its header.
     private static final long FRAME_BIT = 8 * 530;
 
     private final SimulatedGroup<R> group;
@@ -43,7 +43,7 @@ final class SimulatedMember<R> {
     private final MemberSetup<R> memberSetup;
     private final SplittableRandom random;
 
-    /// Does it create the group, as one of its first voters?
+    /// Whether it bootstraps the group, as one of its initial voters.
     private final boolean bootstraps;
 
     private @Nullable Incarnation<R> incarnation;
@@ -123,7 +123,7 @@ final class SimulatedMember<R> {
         var process = machine.boot();
         var stores = open();
         if (stores == null) {
-            note("cannot start for its disk");
+            note("cannot start because of its disk");
             process.crash();
             return;
         }
@@ -145,7 +145,7 @@ final class SimulatedMember<R> {
                         observer);
         var node = begin(world, registers);
         if (node == null) {
-            note("cannot start for its disk");
+            note("cannot start because of its disk");
             process.crash();
             return;
         }
@@ -154,7 +154,7 @@ final class SimulatedMember<R> {
         var _ = node.termination().whenComplete((_, reason) -> onTerminated(process, reason));
     }
 
-    /// Null if the disk has no room to finish what a crash interrupted.
+    /// Null if the disk has no space to finish what a crash interrupted.
     private @Nullable RaftNode<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var initialMembership = bootstraps ? group.initialMembership() : null;
@@ -170,7 +170,7 @@ final class SimulatedMember<R> {
         }
     }
 
-    /// Null if the disk has no room for a new log, or cannot be read.
+    /// Null if the disk has no space for a new log, or cannot be read.
     private @Nullable Stores open() {
         try {
             var stores = openStores();
@@ -211,7 +211,7 @@ final class SimulatedMember<R> {
         try {
             openStores();
         } catch (DiskFullException full) {
-            note("cannot start for its disk");
+            note("cannot start because of its disk");
         } catch (IOException failure) {
             if (machine.disk().hasPower() && !hasBadReads) {
                 throw new Violation(
@@ -221,7 +221,7 @@ final class SimulatedMember<R> {
         process.crash();
     }
 
-    /// Ends the member at once.
+    /// Crashes the member.
     void crash() {
         if (incarnation != null) {
             note("crashes");
@@ -231,8 +231,8 @@ final class SimulatedMember<R> {
         }
     }
 
-    /// Ends the member. At its next start it finds an empty disk, or a new log in place of a
-    /// damaged one.
+    /// Crashes the member. At its next start it finds an empty disk, or a new log in place of a
+    /// corrupt one.
     void loseDisk() {
         crash();
         if (random.nextBoolean() && replacesCorruptLog()) {
@@ -247,15 +247,15 @@ final class SimulatedMember<R> {
         group.checker().onDiskLost(id);
     }
 
-    /// Ends the member. At its next start it finds a new log in place of a damaged one. Returns
-    /// whether it knows with which entry that one ended.
+    /// Crashes the member. At its next start it finds a new log in place of a corrupt one. Returns
+    /// whether it knows the last entry of the corrupt one.
     boolean loseLog() {
         crash();
         return replacesCorruptLog()
                 && !Ballot.UNKNOWN.equals(group.checker().groupLogs().of(id).ballotOnDisk().lost());
     }
 
-    /// Returns false if no log was damaged, or there is no room for a new one.
+    /// Returns false if no log was corrupted, or there is no space for a new one.
     private boolean replacesCorruptLog() {
         var disk = machine.disk();
         disk.powerOn();
@@ -271,7 +271,7 @@ final class SimulatedMember<R> {
             if (!stores.log().recovery().ballot().unproven()) {
                 return false; // The log did not need that byte any more.
             }
-            note("replaces its damaged log");
+            note("replaces its corrupt log");
             group.checker().onLogReplaced(id, stores.log().recovery().ballot());
             return true;
         } catch (IOException full) {
@@ -279,8 +279,8 @@ final class SimulatedMember<R> {
         }
     }
 
-    /// Ends the member, damages one of its files, and starts it with the repairs of a real start.
-    /// Unless it replaces its log, it must still find everything that it had written.
+    /// Crashes the member, corrupts one of its files, and restarts it with the repairs of a real
+    /// start. Unless it replaces its log, it must still find everything that it had written.
     void restartCorrupted(FileCorruption corruption, SplittableRandom places) {
         if (incarnation == null || hasBadReads) {
             return;
@@ -309,26 +309,26 @@ final class SimulatedMember<R> {
         try (var stores = MemberStores.open(segments, machine.disk(), true)) {
             var ballot = stores.log().recovery().ballot();
             if (ballot.unproven()) {
-                note("replaces its log after random damage");
+                note("replaces its log after random corruption");
                 group.checker().onLogReplaced(id, ballot);
             }
         }
     }
 
-    /// Has a leader sent the member everything that it may have forgotten?
+    /// Whether a leader has sent the member everything that it may have lost.
     boolean isProven() {
         return !group.checker().groupLogs().of(id).ballotOnDisk().unproven();
     }
 
-    /// Ends the member for good.
+    /// Stops the member permanently.
     void dismiss() {
         crash();
         isDismissed = true;
-        note("is stopped for good");
+        note("is stopped permanently");
         group.coverage().add("torn writes", machine.disk().tornWrites());
     }
 
-    /// Ends the member during one of its next disk operations.
+    /// Crashes the member during one of its next disk operations.
     void crashInOperation(int number) {
         if (incarnation != null) {
             machine.disk().losePowerAfter(number, this::crash);
@@ -355,7 +355,7 @@ final class SimulatedMember<R> {
 
     void resume() {
         if (incarnation != null && incarnation.process().isPaused()) {
-            note("goes on");
+            note("resumes");
             incarnation.process().resume();
         }
     }
@@ -382,7 +382,7 @@ final class SimulatedMember<R> {
         }
         var cause = reason instanceof CompletionException ? reason.getCause() : reason;
         if (hasBadReads && cause instanceof IOException) {
-            note("stops by itself for its disk");
+            note("stops because of its disk");
             crash();
         } else {
             group.checker().fail(new Violation("NobodyStopsByItself", id + " stopped: " + reason));

@@ -44,7 +44,7 @@ final class SimulatedOperator<R> {
         scenario.tasks().forEach(this::scheduleNext);
     }
 
-    /// Sends no more requests, and undoes its prohibitions.
+    /// Sends no more requests, and re-enables elections and heartbeats.
     void end() {
         isEnded = true;
         for (var member : List.copyOf(group.members())) {
@@ -192,8 +192,8 @@ final class SimulatedOperator<R> {
         }
     }
 
-    /// Lets a member hear nothing for about the length of a lease. A leader that has just
-    /// transferred leadership then does not know its successor.
+    /// Drops all messages to a member for about the length of a lease. A leader that has just
+    /// transferred leadership then does not learn of its successor.
     private void deafen(SimulatedMember<R> member) {
         for (var other : group.ids()) {
             if (!other.equals(member.id())) {

@@ -9,19 +9,19 @@ import io.balsa.raft.testkit.world.SimulatedTime;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A service on top of the members of a simulated group, with clients of its own. It meets the same
-/// faults as they do.
+/// A service on top of the members of a simulated group, with its own clients. It is exposed to the
+/// same faults.
 public interface SimulatedService<R> {
     /// A member has started. What the service does there must go through `member.process()`, so
     /// that it stops with the process.
     void onStarted(Member<R> member);
 
-    /// The faults are over. The clients must send nothing more.
+    /// The faults have stopped. The clients must send nothing more.
     void end();
 
     /// The group has recovered, and some time has passed.
     ///
-    /// @throws Violation if something is not as it should be
+    /// @throws Violation if a property of the service does not hold
     void check();
 
     /// A member between a start and the next crash.
@@ -31,13 +31,13 @@ public interface SimulatedService<R> {
             RaftNode<R> node,
             RegisterStateMachine<R> machine) {}
 
-    /// What the service lives in.
+    /// The environment of the service.
     ///
-    /// @param clockDrift the largest deviation of a clock's speed, as a fraction; infinite if
-    ///   clocks may go wrong
-    /// @param electionMaxNanos the longest election timeout
-    /// @param coverage counts what was met
-    /// @param onViolation is told what is not as it should be
+    /// @param clockDrift the largest deviation of a clock's rate, as a fraction; infinite if clocks
+    ///   may be faulty
+    /// @param electionMaxNanos the maximum election timeout
+    /// @param coverage counts the situations that occurred
+    /// @param onViolation receives violations
     record World(
             SimulatedTime time,
             RandomGenerator random,

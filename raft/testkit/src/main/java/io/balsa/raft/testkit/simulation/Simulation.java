@@ -42,7 +42,7 @@ import java.util.SplittableRandom;
 public final class Simulation<R> {
     private static final long CHECKER_STEPS_MAX = 200_000;
 
-    /// About how often in a run a file is damaged, if the group can spare it then.
+    /// Roughly how often per run a file is corrupted, if the group can tolerate it at that time.
     private static final long CORRUPTIONS = 12;
 
     private final long seed;
@@ -172,7 +172,7 @@ public final class Simulation<R> {
             }
             group.checker().stopAtViolation();
         }
-        trace.note(0, () -> "the faults are over");
+        trace.note(0, () -> "the faults stop");
         clients.forEach(SimulatedClient::end);
         operator.end();
         service.end();
@@ -188,8 +188,8 @@ public final class Simulation<R> {
         }
     }
 
-    /// @param corruptionRandom its own, so that a seed draws the same scenario with and without
-    ///   damage
+    /// @param corruptionRandom separate, so that a seed draws the same scenario with and without
+    ///   corruption
     private void maybeCorruptAFile(SplittableRandom corruptionRandom) {
         if (corruptionRandom.nextLong(scenario.faultyNanos())
                 < CORRUPTIONS * scenario.timing().heartbeatNanos()) {
@@ -205,11 +205,11 @@ public final class Simulation<R> {
     private void checkLinearizability() {
         var checker = new LinearizabilityChecker<>(new Register(), CHECKER_STEPS_MAX);
         var operations = history.operations();
-        coverage.add("operations judged", operations.size());
+        coverage.add("operations checked", operations.size());
         coverage.add("operations left open", operations.stream().filter(it -> it.isOpen()).count());
         switch (checker.check(operations)) {
             case Verdict.Linearizable _ -> {}
-            case Verdict.Undecided _ -> coverage.count("histories too hard to judge");
+            case Verdict.Undecided _ -> coverage.count("histories too hard to check");
             case Verdict.NotLinearizable bad ->
                     throw new Violation("Linearizability", bad.toString());
         }

@@ -28,7 +28,7 @@ public record SystemUnderTest<R>(
 
     static final int SEGMENT_BYTES = 4_096;
 
-    /// Without damage at random places.
+    /// Without random corruption.
     public SystemUnderTest(
             Stores stores,
             Supplier<RegisterStateMachine<R>> machines,
@@ -49,8 +49,8 @@ public record SystemUnderTest<R>(
         return new SystemUnderTest<>(stores, machines, services, corruptsFiles);
     }
 
-    /// The same on disks with bit rot and with lost and misdirected writes, beside all other
-    /// faults. Only for the segmented log of [#of].
+    /// The same on disks with bit rot and with lost and misdirected writes, in addition to all
+    /// other faults. Only for the segmented log of [#of].
     public SystemUnderTest<R> withFileCorruption() {
         return new SystemUnderTest<>(stores, machines, services, true);
     }

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 public record Delay(long minNanos, long meanExtraNanos) {
     public Delay {
         if (minNanos < 0 || meanExtraNanos < 0) {
-            throw new IllegalArgumentException("a delay is not negative");
+            throw new IllegalArgumentException("a delay must not be negative");
         }
     }
 

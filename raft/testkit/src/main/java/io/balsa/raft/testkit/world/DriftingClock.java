@@ -11,7 +11,7 @@ public record DriftingClock(long offsetNanos, double rate) {
 
     public DriftingClock {
         if (!(rate > 0)) {
-            throw new IllegalArgumentException("a clock goes forward, not at the rate " + rate);
+            throw new IllegalArgumentException("a clock rate must be positive, got " + rate);
         }
     }
 

@@ -7,8 +7,8 @@ import io.balsa.raft.node.PeerMessage;
 
 import java.nio.ByteBuffer;
 
-/// Fingerprints that are the same in every run of a program. Hash codes of strings, buffers and
-/// records of these are suitable. Those of enums, arrays and immutable collections are not.
+/// Fingerprints that are the same in every JVM run. Hash codes of strings, buffers and records of
+/// these are suitable. Those of enums, arrays and immutable collections are not.
 public final class Fingerprint {
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
 

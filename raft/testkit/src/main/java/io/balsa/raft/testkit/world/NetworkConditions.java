@@ -6,9 +6,9 @@ package io.balsa.raft.testkit.world;
 /// @param loss the probability that a message is lost
 /// @param duplication the probability that it arrives twice
 /// @param straggling the probability that it is delayed by `straggler`
-/// @param inOrder do messages between two members arrive in order, except for delayed and repeated
-///   ones?
-/// @param notice the probability that the sender is told of a loss
+/// @param inOrder whether messages between two members arrive in order, except for stragglers and
+///   duplicates
+/// @param notice the probability that the sender is notified of a loss
 public record NetworkConditions(
         Delay delay,
         Delay straggler,

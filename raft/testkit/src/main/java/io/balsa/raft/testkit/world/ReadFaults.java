@@ -11,7 +11,7 @@ public record ReadFaults(double errorRate, double flipRate) {
     public ReadFaults {
         if (!(errorRate >= 0 && errorRate <= 1 && flipRate >= 0 && flipRate <= 1)) {
             throw new IllegalArgumentException(
-                    "%s errors and %s flips are no shares of all reads"
+                    "the error rate %s and the flip rate %s must be between 0 and 1"
                             .formatted(errorRate, flipRate));
         }
     }

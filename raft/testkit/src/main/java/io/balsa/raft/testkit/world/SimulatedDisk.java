@@ -187,12 +187,12 @@ public final class SimulatedDisk implements Disk {
         files.values().forEach(contents -> contents.losePower(random));
     }
 
-    /// Is the power on?
+    /// Whether the power is on.
     public boolean hasPower() {
         return power.isThere();
     }
 
-    /// Refuses new files if all files together would be larger than `bytes`.
+    /// Rejects new files if the total size would exceed `bytes`.
     public void limitCapacity(long bytes) {
         capacityBytes = bytes;
     }
@@ -229,7 +229,7 @@ public final class SimulatedDisk implements Disk {
         contents(name).flipBit(bit);
     }
 
-    // ---- What a test can ask ----
+    // ---- What a test can inspect ----
 
     /// The size of all files.
     public long usedBytes() {

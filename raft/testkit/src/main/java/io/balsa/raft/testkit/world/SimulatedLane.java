@@ -2,8 +2,8 @@ package io.balsa.raft.testkit.world;
 
 import io.balsa.raft.node.runtime.Lane;
 
-/// A lane of a [SimulatedRuntime]. Each run happens at a single moment, the one at which a real run
-/// would end.
+/// A lane of a [SimulatedRuntime]. Each run happens at a single instant, the one at which a real
+/// run would end.
 final class SimulatedLane implements Lane {
     private final SimulatedRuntime runtime;
     private final Runnable task;
@@ -46,7 +46,7 @@ final class SimulatedLane implements Lane {
         closed = true;
     }
 
-    /// Will this lane probably write to disk, judging by its past?
+    /// Whether this lane will probably write to disk, judging by its earlier runs.
     boolean isWriteInProgress() {
         return writes && woken && !closed;
     }

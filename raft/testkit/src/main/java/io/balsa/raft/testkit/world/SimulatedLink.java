@@ -35,7 +35,7 @@ final class SimulatedLink implements Transport.Link {
         return member;
     }
 
-    /// Can a message reach the receiver, now or after a pause?
+    /// Whether a message can reach the receiver, now or after a pause.
     boolean isUp() {
         return isOpen && process.isAlive();
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The network between simulated members. It loses, repeats, delays and reorders messages as its
-/// conditions say, and carries nothing where it is cut.
+/// The network between simulated members. It loses, duplicates, delays and reorders messages
+/// according to its conditions, and delivers nothing across a cut.
 public final class SimulatedNetwork {
     /// Larger messages, as measured by [PeerMessage#bytes], are dropped.
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
@@ -28,7 +28,7 @@ public final class SimulatedNetwork {
     private final Map<Route, Long> latestArrival = new HashMap<>();
     private NetworkConditions conditions;
 
-    /// Is told of every message when it is sent.
+    /// Is notified of every message when it is sent.
     @FunctionalInterface
     public interface Traffic {
         void onSent(MemberId from, MemberId to, PeerMessage message);
@@ -66,7 +66,7 @@ public final class SimulatedNetwork {
         cuts.add(new Route(from, to));
     }
 
-    /// Ends all cuts.
+    /// Heals all cuts.
     public void heal() {
         cuts.clear();
     }
@@ -76,7 +76,7 @@ public final class SimulatedNetwork {
         var before = links.get(place);
         if (before != null && before.isUp()) {
             throw new IllegalStateException(
-                    "member %s has joined group %d already: close its link first"
+                    "member %s has already joined group %d: close its link first"
                             .formatted(link.member(), link.group().value()));
         }
         links.put(place, link);
