@@ -61,7 +61,7 @@ SECONDS=0
 "$tree/balsa" bench get "${load[@]}" --requests 1 --warmup 0s >/dev/null || true
 echo "filled in $SECONDS s"
 expect "\"count\":\"$keys\"" range '"limit":100000,"keys_only":true'
-expect 'answer is too large' range '"limit":0'
+expect 'response is too large' range '"limit":0'
 expect 'delete smaller ranges' deleterange '"prev_kv":false'
 cost puts "${members[0]}" put "${load[@]}" --clients 16 --duration 20s
 cost gets "${members[0]}" get "${load[@]}" --clients 16 --no-fill

@@ -21,7 +21,7 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-node</artifactId>
     </dependency>
-    <!-- Who keeps pairs in RocksDB adds the jar for that system. -->
+    <!-- Users of the RocksDB engine add the jar for their platform. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>

@@ -23,22 +23,22 @@ import java.util.stream.LongStream;
 /// The same tests with the RocksDB engine.
 class RocksModelTest extends ModelTest {
     @TempDir private static @Nullable Path directory;
-    private static @Nullable RocksStore keyValues;
+    private static @Nullable RocksStore engine;
 
     @BeforeAll
     static void open() throws IOException {
-        keyValues = RocksStore.create(requireNonNull(directory).resolve("pairs"), true);
+        engine = RocksStore.create(requireNonNull(directory).resolve("store"), true);
     }
 
     @AfterAll
     static void close() {
-        requireNonNull(keyValues).close();
+        requireNonNull(engine).close();
     }
 
     @Override
     LoggedStore create() {
-        requireNonNull(keyValues).clear();
-        return new LoggedStore(new KvStore(keyValues));
+        requireNonNull(engine).clear();
+        return new LoggedStore(new KvStore(engine));
     }
 
     /// Fewer, because these are slower.

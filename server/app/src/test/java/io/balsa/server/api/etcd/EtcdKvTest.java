@@ -124,7 +124,7 @@ class EtcdKvTest {
                                         .build()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: transaction looks at too");
         assertThatThrownBy(() -> strict.range(all.build()))
-                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: answer is too large");
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: response is too large");
         assertThat(strict.range(range("k0").build()).getKvs(0).getVersion()).isEqualTo(1);
     }
 

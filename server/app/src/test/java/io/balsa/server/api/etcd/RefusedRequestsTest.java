@@ -185,7 +185,7 @@ class RefusedRequestsTest {
         assertRefused("too many operations in txn request", () -> kv.txn(puts(10_000)));
         // Too deep for the store, for the service, and for protobuf.
         for (var depth : List.of(9, 40, 1_000)) {
-            assertRefused("transactions are nested too deep", () -> kv.txn(nested(depth)));
+            assertRefused("transactions are nested too deeply", () -> kv.txn(nested(depth)));
         }
     }
 

@@ -109,7 +109,7 @@ class KeyValueRoutesTest {
         assertThat(write("{'key':'?','value':'theirs'}")).startsWith("200");
         for (var half : new String[] {"\\ud800", "a\\udc00b", "\\ud800\\ud800\\udc00"}) {
             assertThat(write("{'key':'%s','value':'x'}".formatted(half)))
-                    .startsWith("400 {\"Err\":\"\\\"key\\\" is no text: half of a surrogate pair");
+                    .startsWith("400 {\"Err\":\"\\\"key\\\" is invalid text: unpaired surrogate");
             assertThat(write("{'key':'?','value':'%s'}".formatted(half))).startsWith("400");
             assertThat(send("POST", "/write", set(half, "x"))).startsWith("400");
             assertThat(send("POST", "/write", set("?", half))).startsWith("400");

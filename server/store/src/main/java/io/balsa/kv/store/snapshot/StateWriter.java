@@ -43,7 +43,8 @@ import java.util.List;
 ///     evicted = revision u64, hasLostTombstones u8
 ///     changes = the result of each change: 1 u8, kv; then 0 u8. Those of a state begin
 ///               with revision `changesFrom`, those of a delta after the one that it continues
-///     kv = key, value, createRevision u64, modRevision u64, version u64, lease u64, subRevision u32
+///     kv = key, value, createRevision u64, modRevision u64, version u64, lease u64,
+///          subRevision u32
 ///
 /// Numbers are big-endian; names, keys and values are prefixed with their length (u32). Each
 /// version of a key is written once, and a restore replays the changes on top of the key-values.

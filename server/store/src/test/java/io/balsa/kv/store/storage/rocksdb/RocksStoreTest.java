@@ -19,12 +19,12 @@ import java.nio.file.Path;
 
 class RocksStoreTest extends OrderedStoreContract {
     @TempDir private Path directory;
-    private @Nullable RocksStore keyValues;
+    private @Nullable RocksStore engine;
 
     @Override
     protected OrderedStore create() throws IOException {
-        keyValues = RocksStore.create(directory.resolve("pairs"), true);
-        return keyValues;
+        engine = RocksStore.create(directory.resolve("store"), true);
+        return engine;
     }
 
     @Override
@@ -34,12 +34,12 @@ class RocksStoreTest extends OrderedStoreContract {
 
     @AfterEach
     void close() {
-        requireNonNull(keyValues).close();
+        requireNonNull(engine).close();
     }
 
     @Test
     void readsFailAfterClose() {
-        var frozen = requireNonNull(keyValues).freeze();
+        var frozen = requireNonNull(engine).freeze();
         close();
         assertThatThrownBy(() -> frozen.get(Bytes.of("a"))).hasMessageContaining("closed");
         assertThatThrownBy(() -> frozen.scan(KeyRange.ALL, _ -> true))
