@@ -89,11 +89,11 @@ public final class MemoryNetwork implements TransportNetwork {
     /// Delivers a message, or returns false.
     ///
     /// @param address the address that the sender uses for `to`
-    boolean deliver(MemoryLink from, MemberId to, String reported, PeerMessage message) {
+    boolean deliver(MemoryLink from, MemberId to, String address, PeerMessage message) {
         var link = links.get(new Place(from.group(), to));
         if (link == null
                 || cuts.contains(new Route(from.member(), to))
-                || isElsewhere(to, reported)
+                || isElsewhere(to, address)
                 || message.bytes() > messageBytesMax) {
             return false;
         }
@@ -102,7 +102,7 @@ public final class MemoryNetwork implements TransportNetwork {
     }
 
     /// Another member is at this address, and does not accept messages for `member`.
-    private static boolean isElsewhere(MemberId member, String reported) {
-        return reported.startsWith(ADDRESSES) && !reported.equals(address(member));
+    private static boolean isElsewhere(MemberId member, String address) {
+        return address.startsWith(ADDRESSES) && !address.equals(address(member));
     }
 }
