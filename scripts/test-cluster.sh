@@ -59,7 +59,7 @@ start_members() {
   step 'Nobody takes writes as long as there is no group'
   post 1 /write '{"Set":{"key":"foo","value":"early"}}'
   expect_like 200 '^\{"Err":\{"ForwardToLeader":\{"leader_id":null,"leader_node":null,'
-  expect_like 200 'this member belongs to no group yet'
+  expect_like 200 'this member is not part of a cluster yet'
 }
 
 found_the_group() {
@@ -144,7 +144,7 @@ shrink_the_group() {
   for id in 1 2; do
     # One that misses the message learns it when it would have stood for election.
     await "member $id knows that it was removed" answers "$id" /linearizable_read 200 \
-      'this member was removed from its group: ask another member' --data '"foo"'
+      'this member was removed from its cluster: use another member' --data '"foo"'
   done
 
   step 'Write and read on the one that is left; the others do not learn of it'

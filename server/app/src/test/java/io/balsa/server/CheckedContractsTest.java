@@ -73,7 +73,7 @@ class CheckedContractsTest {
         try (var before = new OpenResources()) {
             var disks = StorageOpener.open(config, before);
             disks.log().write(first);
-            before.handOver(disks.claim()); // As by a member that ran.
+            before.release(disks.claim()); // As by a member that ran.
         }
         var disks = StorageOpener.open(config, parts);
         disks.log().write(new LogWrite(null, 1, List.of(blank(2))));

@@ -104,7 +104,8 @@ class CorruptDataTest {
 
         var first = members.start(settings.get(0));
         var kv = KVGrpc.newBlockingStub(members.channel(first)).withDeadlineAfter(1, SECONDS);
-        assertThatThrownBy(() -> kv.range(allKeys()), "an empty store is no old state of the group")
+        assertThatThrownBy(
+                        () -> kv.range(allKeys()), "an empty store is no old state of the cluster")
                 .isInstanceOf(StatusRuntimeException.class);
         var again = List.of(first, members.start(settings.get(1)), members.start(settings.get(2)));
 

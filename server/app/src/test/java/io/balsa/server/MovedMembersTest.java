@@ -118,7 +118,7 @@ class MovedMembersTest {
                         .setAutoPromote(true)
                         .build();
         assertThatThrownBy(() -> insist(rest, leader -> leader.addLearner(add)))
-                .hasMessageContaining("the group has member 3 at " + lost);
+                .hasMessageContaining("member 3 already has the address " + lost);
 
         var remove = RemoveRequest.newBuilder().addMembers(3).build();
         insist(rest, leader -> leader.remove(remove));

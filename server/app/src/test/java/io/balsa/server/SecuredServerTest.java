@@ -88,7 +88,7 @@ class SecuredServerTest {
                     .contains("send \\\"Authorization: Bearer TOKEN\\\"", "admin.token_file");
             var wrong = post(server, target, anonymous, "Bearer " + TOKEN + "0");
             assertThat(wrong.statusCode()).isEqualTo(401);
-            assertThat(wrong.body()).contains("this is not the admin token");
+            assertThat(wrong.body()).contains("invalid admin token");
             var right = post(server, target, anonymous, "Bearer " + TOKEN);
             assertThat(right.statusCode()).isNotEqualTo(401);
         }
@@ -132,7 +132,7 @@ class SecuredServerTest {
 
         var rejected = post(server, "/admin/init", anonymous, "Bearer " + TOKEN);
         assertThat(rejected.statusCode()).isEqualTo(401);
-        assertThat(rejected.body()).contains("show a client certificate");
+        assertThat(rejected.body()).contains("present a client certificate");
         assertThat(post(server, "/admin/init", known, "").statusCode()).isNotEqualTo(401);
         assertThat(
                         admin(server, known)
@@ -142,7 +142,7 @@ class SecuredServerTest {
                 .isPositive();
         assertThatThrownBy(() ->
                         admin(server, anonymous).snapshot(SnapshotRequest.getDefaultInstance()))
-                .hasMessageContaining("show a client certificate");
+                .hasMessageContaining("present a client certificate");
     }
 
     @Test

@@ -156,7 +156,7 @@ class ServerTest {
                     .satisfies(message -> assertThat(message.lines()).hasSize(3))
                     .contains(
                             "cannot use the data directory " + file,
-                            "cannot listen for other members at 127.0.0.1:" + peers.getLocalPort(),
+                            "cannot listen for peers at 127.0.0.1:" + peers.getLocalPort(),
                             "cannot listen for clients at 127.0.0.1:" + clients.getLocalPort());
         }
     }

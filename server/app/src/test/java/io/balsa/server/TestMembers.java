@@ -208,7 +208,7 @@ public final class TestMembers implements AfterEachCallback {
         var start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > TIMEOUT_NANOS) {
-                throw new AssertionError("it did not become true in time");
+                throw new AssertionError("timed out waiting for a condition");
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

@@ -143,7 +143,7 @@ final class ClientPortOpener {
         }
         readiness.startPolling(clock);
         // These close before the port does.
-        List.<AutoCloseable>of(admin, services.watches(), readiness::end).forEach(parts::keep);
+        List.<AutoCloseable>of(admin, services.watches(), readiness::end).forEach(parts::add);
         return new Opened(grpc, clientAddress.get());
     }
 

@@ -112,9 +112,10 @@ public final class SnapshotRestore {
         }
         if (snapshot.cluster() == ClusterId.of(config)) {
             throw new StartException(
-                    ("the snapshot was taken from this same cluster. Its old members"
-                                    + " must never connect to restored ones: set cluster.name on all"
-                                    + " restored members to something other than %s")
+                    ("the snapshot was taken from this same cluster. Its old"
+                                    + " members must never connect to restored ones: set"
+                                    + " cluster.name on all restored members to something other"
+                                    + " than %s")
                             .formatted(config.cluster().name()),
                     null);
         }
@@ -149,7 +150,7 @@ public final class SnapshotRestore {
     private static void write(
             KvStore store, ServerConfig config, DataDirectory directory, Progress progress)
             throws IOException {
-        var membership = Membership.ofVoters(ClusterId.firstMembers(config));
+        var membership = Membership.ofVoters(ClusterId.initialMembers(config));
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
         try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
                 var snapshots = DiskSnapshots.open(directory.disk("snapshots"));

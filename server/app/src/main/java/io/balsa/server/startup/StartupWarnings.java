@@ -80,9 +80,10 @@ public final class StartupWarnings {
                 config.http().addresses().stream().filter(StartupWarnings::isReachable).findFirst();
         if (security.clients() == null && clients.isPresent()) {
             warnings.add(
-                    ("PLAINTEXT: anyone who can reach %s can read and modify all data,"
-                                    + " and anyone on the network path can eavesdrop. Set tls.cert_file"
-                                    + " and tls.key_file, or listen on 127.0.0.1 (http.listen_addr)")
+                    ("PLAINTEXT: anyone who can reach %s can read and modify"
+                                    + " all data, and anyone on the network path can eavesdrop."
+                                    + " Set tls.cert_file and tls.key_file, or listen on"
+                                    + " 127.0.0.1 (http.listen_addr)")
                             .formatted(clients.get()));
         }
         var peers = config.node().listen();

@@ -137,11 +137,11 @@ class ConfigReaderTest {
                     cluster.expected_voters = 0 | cluster.expected_voters must be greater than 0
                     cluster.expected_voters = 3 | cluster.expected_voters mismatch: expected=3
                     limits.request_bytes_max = 0 | request_bytes_max must be greater than 0
-                    node.node_id = "1" | node.node_id must be a whole number, not "1"
-                    node.node_id = 1.5 | node.node_id must be a whole number, not 1.5
-                    node.data_dir = 1 | node.data_dir must be text in quotes, not 1
+                    node.node_id = "1" | node.node_id must be an integer, not "1"
+                    node.node_id = 1.5 | node.node_id must be an integer, not 1.5
+                    node.data_dir = 1 | node.data_dir must be a quoted string, not 1
                     cluster.bootstrap = 1 | cluster.bootstrap must be true or false, not 1
-                    cluster.peers = [1] | cluster.peers is written as tables
+                    cluster.peers = [1] | cluster.peers must be an array of tables
                     node.listen_addr = "2380" | "2380" is no address
                     node.listen_addr = "::1:2380" | "::1:2380" is no address
                     node.listen_addr = "h:65536" | "h:65536" is no address
@@ -248,8 +248,8 @@ class ConfigReaderTest {
                 .containsExactlyInAnyOrder(
                         "c:2: node_id must be greater than 0",
                         "c:3: unknown key node.listen_adr; did you mean node.listen_addr?",
-                        "c:5: raft.heartbeat_interval_ms must be a whole number, not \"fast\"",
-                        "http.port, set beside the file: http.port must be a whole number, not"
+                        "c:5: raft.heartbeat_interval_ms must be an integer, not \"fast\"",
+                        "http.port, set as an override: http.port must be an integer, not"
                                 + " \"zero\"");
     }
 
@@ -259,8 +259,8 @@ class ConfigReaderTest {
         assertThat(parse("http.listen_addr = \"127.0.0.1:0\"").http().listen().port()).isZero();
         assertThatThrownBy(() -> parse("http.port = 1\nhttp.listen_addr = \"h:2\""))
                 .hasMessage(
-                        "config.toml:1: http.port is 1, but http.listen_addr is h:2: give one of"
-                                + " them");
+                        "config.toml:1: http.port is 1, but http.listen_addr is"
+                                + " h:2: set only one of them");
     }
 
     @Test
@@ -269,7 +269,7 @@ class ConfigReaderTest {
         for (var nowhere : new String[] {"0.0.0.0:2380", "[::]:2380", "10.0.0.1:0"}) {
             assertThatThrownBy(
                             () -> parse("node.listen_addr = \"%s\"\n%s".formatted(nowhere, peers)))
-                    .hasMessageContaining("node.advertise_addr must say");
+                    .hasMessageContaining("node.advertise_addr must be an address");
         }
     }
 
@@ -277,7 +277,7 @@ class ConfigReaderTest {
     void saysWhereAFileIsNoToml() {
         assertThatThrownBy(() -> parse("[node]\nnode_id = = 1"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("config.toml:2: no TOML: ");
+                .hasMessageStartingWith("config.toml:2: invalid TOML: ");
         assertThatThrownBy(() -> parse("a = 1\na = 2"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("config.toml:");
@@ -288,10 +288,10 @@ class ConfigReaderTest {
         var missing = directory.resolve("none.toml");
         assertThatThrownBy(() -> ConfigReader.read(missing, Overrides.none()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith(missing + ": does not exist; make it")
+                .hasMessageStartingWith(missing + ": does not exist; create it")
                 .hasMessageNotContaining("Exception");
         assertThatThrownBy(() -> ConfigReader.read(directory, Overrides.none()))
-                .hasMessage(directory + ": cannot be read (Is a directory); name another");
+                .hasMessage(directory + ": cannot be read (Is a directory); specify another file");
     }
 
     @Test
@@ -299,13 +299,13 @@ class ConfigReaderTest {
         var file = Files.write(directory.resolve("balsa.toml"), new byte[] {(byte) 0xFF, 0});
 
         assertThatThrownBy(() -> ConfigReader.read(file, Overrides.none()))
-                .hasMessageStartingWith(file + ": is no text in UTF-8");
+                .hasMessageStartingWith(file + ": not a TOML file: invalid UTF-8");
     }
 
     @Test
     void refusesAListOfPeersThatIsNone() {
         assertThatThrownBy(() -> ConfigReader.withoutFile(Map.of("cluster.peers", "2:h:1")))
-                .hasMessageContaining("\"2:h:1\" is no peer: write id=host:port");
+                .hasMessageContaining("invalid peer \"2:h:1\": expected id=host:port");
     }
 
     private static ServerConfig parse(String text) throws ConfigException {

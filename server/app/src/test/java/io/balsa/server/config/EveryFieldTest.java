@@ -241,7 +241,7 @@ class EveryFieldTest {
                     raft.clock_drift_max = 1 | raft.clock_drift_max must be from 0 to less than 1
                     raft.clock_drift_max = "x" | raft.clock_drift_max must be a number, not "x"
                     raft.log_retention_entries = -1 | log_retention_entries cannot be negative
-                    raft.log_segment_bytes = 1044480 | log_segment_bytes must be at least 1 MiB: a
+                    raft.log_segment_bytes = 1044480 | log_segment_bytes must be at least 1 MiB: sm
                     raft.log_segment_bytes = 1048577 | log_segment_bytes must be a multiple of 4096
                     raft.log_segment_bytes = 1073745920 | raft.log_segment_bytes must be at most
                     tracing.endpoint = "collector:4318" | tracing.endpoint must be the http
@@ -251,14 +251,14 @@ class EveryFieldTest {
                     raft.transfer_timeout_ms = 0 | transfer_timeout_ms must be greater than 0
                     snapshot.checkpoint_interval_secs = -1 | checkpoint_interval_secs cannot be neg
                     snapshot.transfer_window_bytes = 9 | transfer_window_bytes must be at least tra
-                    snapshot.transfer_attempts_max = 0 | transfer_attempts_max must be greater than 0
+                    snapshot.transfer_attempts_max = 0 | transfer_attempts_max must be greater than
                     snapshot.max_delta_chain = 0 | max_delta_chain must be greater than 0
                     storage.flush_interval_ms = 0 | flush_interval_ms must be greater than 0
                     limits.reads_max = 0 | reads_max must be greater than 0
                     logging.level = "loud" | logging.level must be one of trace, debug, info, warn,
                     logging.format = "xml" | logging.format must be one of text, json, not "xml"
-                    http.listen_addr = "127.0.0.1:2380" | http.listen_addr must not be node.listen_
-                    cluster.join = true | cluster.join needs to know the first members
+                    http.listen_addr = "127.0.0.1:2380" | http.listen_addr must differ from node.li
+                    cluster.join = true | cluster.join requires the initial members
                     storage.compression = 1 | unknown key storage.compression
                     """)
     void saysWhatIsWrongAndWhere(String line, String message) {
@@ -274,7 +274,7 @@ class EveryFieldTest {
         saysWhatIsWrongAndWhere(
                 "cluster.id = \"blue\"", "cluster.id must be 1 to 16 hexadecimal digits");
         saysWhatIsWrongAndWhere(
-                "cluster.id = \"b965b44c741dbcd8\"", "cluster.id is for a member that joins");
+                "cluster.id = \"b965b44c741dbcd8\"", "cluster.id applies only to a joining member");
     }
 
     @Test
@@ -295,7 +295,7 @@ class EveryFieldTest {
                         "config.toml:3: cluster.expected_voters mismatch: expected=2, actual=1"
                                 + " (peers)");
         assertThatThrownBy(() -> parse(text.formatted(1).replace("join", "bootstrap = true\njoin")))
-                .hasMessageContaining("exclude each other");
+                .hasMessageContaining("mutually exclusive");
     }
 
     private static ServerConfig parse(String text) throws ConfigException {

@@ -77,10 +77,10 @@ class OverridesTest {
 
         assertThatThrownBy(() -> ConfigReader.read("c.toml", FILE, overrides))
                 .hasMessageContainingAll(
-                        "NODE_ID: node.node_id must be a whole number, not \"x\"",
+                        "NODE_ID: node.node_id must be an integer, not \"x\"",
                         "LOG_LEVEL: logging.level must be one of ",
                         "--http-port: HTTP port cannot be 0 when HTTP is enabled",
-                        "--set raft.priority: raft.priority must be a whole number");
+                        "--set raft.priority: raft.priority must be an integer");
     }
 
     @Test

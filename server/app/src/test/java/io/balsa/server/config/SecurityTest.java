@@ -72,9 +72,10 @@ class SecurityTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tls.key_file         | tls.cert_file and tls.key_file belong together: give both",
-                "peer_tls.cert_file   | peer_tls.cert_file and peer_tls.key_file belong together",
-                "peer_tls.trusted_ca_file | peer_tls.trusted_ca_file is missing: both sides",
+                "tls.key_file         | tls.cert_file and tls.key_file must be set together",
+                "peer_tls.cert_file   | peer_tls.cert_file and"
+                        + " peer_tls.key_file must be set together",
+                "peer_tls.trusted_ca_file | peer_tls.trusted_ca_file is missing: peers use",
                 "tls.trusted_ca_file  | tls.client_cert_auth needs tls.cert_file, tls.key_file and"
                         + " tls.trusted_ca_file",
                 "tls.trusted_ca_file  | admin.client_cert_auth needs tls.cert_file",
@@ -119,7 +120,7 @@ class SecurityTest {
                 .hasMessageContaining("does not exist: make it, or name another")
                 .hasMessageContaining("peer_tls.cert_file: " + directory.resolve("peers.pem"))
                 .hasMessageContaining("-----BEGIN CERTIFICATE-----")
-                .hasMessageContaining("holds no token: write 16 to 1024 visible characters")
+                .hasMessageContaining("does not contain a valid token: it must have 16 to 1024")
                 .hasMessageNotContaining("secret");
     }
 

@@ -73,7 +73,7 @@ class DiskSyncLatencyTest {
 
         preflight.tryDisk(disk(3 * MILLI));
 
-        assertThat(preflight.problems()).singleElement().asString().contains("more than all of");
+        assertThat(preflight.problems()).singleElement().asString().contains("more than 100% of");
     }
 
     @Test
@@ -96,12 +96,12 @@ class DiskSyncLatencyTest {
         assertThat(probe.warning(200 * MILLI)).isNull();
         assertThat(probe.warning(199 * MILLI))
                 .isEqualTo(
-                        "a write to it took 20 ms to be durable (the 99th percentile of 50), more"
-                                + " than a tenth of raft.election_timeout_ms, 199: use a faster"
-                                + " disk, or raise that to 200 or more on all members");
+                        "p99 fsync latency is 20 ms over 50 writes, more than 10%"
+                                + " of raft.election_timeout_ms (199): use a faster disk,"
+                                + " or raise the timeout to at least 200 on all members");
         assertThat(probe.isTooSlowFor(20 * MILLI)).isFalse();
         assertThat(probe.isTooSlowFor(19 * MILLI)).isTrue();
-        assertThat(probe.warning(19 * MILLI)).contains("more than all of");
+        assertThat(probe.warning(19 * MILLI)).contains("more than 100% of");
     }
 
     private Disk disk(long writeNanos) throws IOException {

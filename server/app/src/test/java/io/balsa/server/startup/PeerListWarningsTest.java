@@ -28,10 +28,12 @@ class PeerListWarningsTest {
     void tellsWhatTheListSaysAndWhatTheLogSays() throws Exception {
         assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:3"), TWO))
                 .isEqualTo(
-                        "the configuration lists the members {1=127.0.0.1:2380, 2=h:3}, but by the"
-                                + " log of the cluster they are {1=127.0.0.1:2380, 2=h:2}: the log"
-                                + " counts, and changes by commands such as 'balsa cluster move',"
-                                + " not by its members' configurations");
+                        "the configuration lists the members {1=127.0.0.1:2380,"
+                                + " 2=h:3}, but the cluster membership is"
+                                + " {1=127.0.0.1:2380, 2=h:2}: the membership in the Raft"
+                                + " log is authoritative; change it with commands such as"
+                                + " 'balsa cluster move', not by editing configuration"
+                                + " files");
         assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:2,3=h:3"), TWO))
                 .contains("3=h:3}");
     }
@@ -51,9 +53,10 @@ class PeerListWarningsTest {
 
         assertThat(StartupWarnings.move(moved, TWO))
                 .isEqualTo(
-                        "by its log, the others look for this member at 127.0.0.1:2380, but it is"
-                                + " at 127.0.0.1:7: tell them with 'balsa cluster move"
-                                + " 1=127.0.0.1:7', unless they know");
+                        "the cluster membership has this member at"
+                                + " 127.0.0.1:2380, but it now advertises 127.0.0.1:7: run"
+                                + " 'balsa cluster move 1=127.0.0.1:7' if you have not done"
+                                + " so yet");
         assertThat(StartupWarnings.move(ConfigReader.withoutFile(Map.of()), TWO)).isNull();
         assertThat(StartupWarnings.move(moved, Membership.NONE)).isNull();
     }

@@ -50,12 +50,11 @@ class PlaintextWarningsTest {
                 .satisfiesExactly(
                         clients ->
                                 assertThat(clients)
-                                        .startsWith(
-                                                "IN THE CLEAR: everybody who reaches 0.0.0.0:2379")
+                                        .startsWith("PLAINTEXT: anyone who can reach 0.0.0.0:2379")
                                         .contains("tls.cert_file", "http.listen_addr"),
                         peers ->
                                 assertThat(peers)
-                                        .startsWith("IN THE CLEAR: everybody who reaches [::]:2380")
+                                        .startsWith("PLAINTEXT: anyone who can reach [::]:2380")
                                         .contains("peer_tls.cert_file", "node.listen_addr"));
     }
 
@@ -76,7 +75,7 @@ class PlaintextWarningsTest {
         settings.put("cluster.secret_file", secret.toString());
 
         assertThat(warnings(settings).getLast())
-                .startsWith("IN THE CLEAR: everybody on the way between members and [::]:2380")
+                .startsWith("PLAINTEXT: anyone on the network path between peers and [::]:2380")
                 .contains("peer_tls.cert_file");
     }
 

@@ -29,7 +29,7 @@ class EndAfterFailureTest {
             member.await("leads");
             try (var _ = post(client, "half");
                     var _ = loseTheDisk(member, client)) {
-                member.await("the member can no longer serve, and ends");
+                member.await("the member can no longer serve and is shutting down");
                 member.terminate();
             }
 

@@ -63,7 +63,7 @@ class ServeTest {
     @Test
     void twoMembersThatFoundDifferentClustersRefuseEachOther() throws Exception {
         try (var one = alone("a", "--node-id", "1")) {
-            var up = one.await("clients at ([^ ,]+), other members at ([^ ,]+)");
+            var up = one.await("clients at ([^ ,]+), peers at ([^ ,]+)");
             var port = FreePorts.one();
             try (var two =
                     serve(
@@ -91,13 +91,13 @@ class ServeTest {
     void tellsOfPeersThatTheClusterDoesNotKnowAndOfKeysWithoutEffect() throws Exception {
         var listen = "127.0.0.1:" + FreePorts.one();
         try (var first = serve("a", listen, "--set", "storage.flush_interval_ms=5")) {
-            first.await("without effect until .*: storage.flush_interval_ms$");
+            first.await("have no effect with .*: storage.flush_interval_ms$");
             first.await("leads");
             first.terminate();
         }
         try (var again =
                 serve("a", listen, "--set", "cluster.peers=9=127.0.0.1:9", "--log-level", "warn")) {
-            again.await("the configuration lists the members .*9=127.0.0.1:9.* the log counts");
+            again.await("the configuration lists the members .*9=127.0.0.1:9.* is authoritative");
             assertThat(again.terminate()).noneMatch(line -> line.contains(" INFO "));
         }
     }

@@ -93,7 +93,7 @@ class SnapshotCommandTest {
         assertThat(again.err()).contains("exists: choose another name");
         assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
         var into = CliRunner.run("snapshot", "restore", file, "--data-dir", full.toString());
-        assertThat(into.err()).contains("there are files in");
+        assertThat(into.err()).contains("is not empty");
         var missing = CliRunner.run("snapshot", "status", directory.resolve("no").toString());
         assertThat(missing.err()).contains("no such file: ");
         assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));

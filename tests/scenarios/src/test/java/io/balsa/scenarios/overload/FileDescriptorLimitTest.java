@@ -31,7 +31,7 @@ class FileDescriptorLimitTest {
         cluster.start(1, it -> it.useCommand(command));
         var member = cluster.member(1);
         cluster.put(member, "key", "before");
-        cluster.awaitLog(member, "this process may open only");
+        cluster.awaitLog(member, "the open file limit is");
 
         var idle = new ArrayList<Socket>();
         for (var i = 0; i < IDLE_CONNECTIONS; i++) {

@@ -39,8 +39,9 @@ public record TokenFile(Path path) {
         var token = content().strip();
         if (!USABLE.matcher(token).matches()) {
             throw new UnusableException(
-                    ("%s does not contain a valid token: it must have 16 to 1024"
-                                    + " printable characters; generate one with openssl rand -hex 32")
+                    ("%s does not contain a valid token: it must have 16 to"
+                                    + " 1024 printable characters; generate one with openssl"
+                                    + " rand -hex 32")
                             .formatted(path),
                     null);
         }

@@ -272,7 +272,7 @@ class EtcdLockTest {
         unlock(server, copyFromUtf8("nobody's"));
         var longName = LockRequest.newBuilder().setName(copyFromUtf8("x".repeat(1_025))).build();
         assertThatThrownBy(() -> get(locks(server).lock(longName)))
-                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a name of a lock");
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a lock or election name");
     }
 
     private long metric(Server server, String name) {

@@ -229,7 +229,7 @@ class KeyValueRoutesTest {
     void canBeSwitchedOff() throws Exception {
         server = members.alone(Map.of("http.enabled", "false"));
 
-        assertThat(send("GET", "/healthz", "")).startsWith("404 {\"error\":\"HTTP is switched off");
+        assertThat(send("GET", "/healthz", "")).startsWith("404 {\"error\":\"HTTP is disabled");
     }
 
     private String write(String body) throws Exception {

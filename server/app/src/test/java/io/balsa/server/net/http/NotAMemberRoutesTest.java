@@ -31,10 +31,11 @@ class NotAMemberRoutesTest {
         settings.put("cluster.bootstrap", "false");
         var stranger = members.start(settings);
 
-        refusesWhatNeedsAGroup(stranger, "this member belongs to no group yet: found one");
-        assertRefused(http.get(stranger, "/kv/b?consistency=local"), "belongs to no group yet");
+        refusesWhatNeedsAGroup(stranger, "this member is not part of a cluster yet: bootstrap one");
+        assertRefused(
+                http.get(stranger, "/kv/b?consistency=local"), "is not part of a cluster yet");
         assertThat(http.post(stranger, "/add-learner", "[2,'localhost:1']"))
-                .contains("this member belongs to no group yet");
+                .contains("this member is not part of a cluster yet");
     }
 
     @Test
@@ -53,7 +54,7 @@ class NotAMemberRoutesTest {
         assertThat(http.post(leader, "/change-membership", voters)).startsWith("200 ");
         TestMembers.await(() -> removed.state().membershipStatus() == MembershipStatus.REMOVED);
 
-        var why = "this member was removed from its group: ask";
+        var why = "this member was removed from its cluster: use";
         refusesWhatNeedsAGroup(removed, why);
         assertThat(http.get(removed, "/kv/b?consistency=local")).startsWith("404 ");
 

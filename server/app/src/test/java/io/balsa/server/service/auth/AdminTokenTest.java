@@ -32,9 +32,9 @@ class AdminTokenTest {
     void countsANewOneOnceItStaysTheSame() throws Exception {
         try (var token = AdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, SECOND);
-            token.look();
+            token.poll();
             assertThat(token.matches(FIRST)).isTrue();
-            token.look();
+            token.poll();
             assertThat(token.matches(SECOND)).isTrue();
         }
     }
@@ -43,18 +43,18 @@ class AdminTokenTest {
     void keepsTheOldOneWhenTheFileIsGoneOrHoldsNone() throws Exception {
         try (var token = AdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, "");
-            token.look();
-            token.look();
+            token.poll();
+            token.poll();
             assertThat(token.matches(FIRST)).isTrue();
 
             Files.delete(file);
-            token.look();
-            token.look();
+            token.poll();
+            token.poll();
             assertThat(token.matches(FIRST)).isTrue();
 
             Files.writeString(file, SECOND);
-            token.look();
-            token.look();
+            token.poll();
+            token.poll();
             assertThat(token.matches(SECOND)).isTrue();
         }
     }
@@ -71,11 +71,11 @@ class AdminTokenTest {
     @Test
     void saysWhatIsWrongWithTheFile() throws Exception {
         Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe});
-        expect("holds no token: write 16 to 1024 visible characters");
+        expect("does not contain a valid token: it must have 16 to 1024");
         Files.delete(file);
-        expect("does not exist: make it, or name another");
+        expect("does not exist: create it, or specify another file");
         Files.createDirectory(file);
-        expect("cannot be read (Is a directory): name a file that can");
+        expect("cannot be read (Is a directory): specify a readable file");
     }
 
     private void expect(String words) {

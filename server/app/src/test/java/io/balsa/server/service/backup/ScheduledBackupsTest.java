@@ -80,7 +80,7 @@ class ScheduledBackupsTest {
             settings.put("backup.dir", directory.toString());
             members.start(settings);
 
-            var rejection = "no backup in " + directory;
+            var rejection = "backup to " + directory;
             TestMembers.await(() ->
                     !backups().isEmpty()
                             || warnings.stream().anyMatch(line -> line.contains(rejection)));

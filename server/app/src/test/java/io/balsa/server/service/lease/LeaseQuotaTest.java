@@ -25,7 +25,8 @@ class LeaseQuotaTest {
             quota.onGranted("ann", id);
         }
 
-        assertThatThrownBy(() -> quota.check("ann")).hasMessageContaining("a user may have 100");
+        assertThatThrownBy(() -> quota.check("ann"))
+                .hasMessageContaining("a user may be granted 100");
         quota.check("bob");
         leases.remove(1L);
         now.addAndGet(SECONDS.toNanos(1));

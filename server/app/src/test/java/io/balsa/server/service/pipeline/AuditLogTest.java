@@ -133,7 +133,7 @@ class AuditLogTest {
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "download a backup: allowed"))
                 .anyMatch(line ->
                         line.matches(
-                                "nobody" + CLIENT + "POST /kv/write: refused: invalid request"))
+                                "nobody" + CLIENT + "POST /kv/write: rejected: invalid request"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "GET /state: allowed"))
                 .anyMatch(line ->
                         line.matches("nobody" + CLIENT + "search \\[\"a\", \"b\"\\): allowed"))
@@ -204,11 +204,11 @@ class AuditLogTest {
         assertThat(lines())
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "AddUser root: allowed"))
                 .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as \"root\": allowed"))
-                .anyMatch(
-                        line -> line.matches("nobody" + CLIENT + "log in as \"root\": refused: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"a\": refused: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"b\": refused: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "watch \"c\": refused: .*"))
+                .anyMatch(line ->
+                        line.matches("nobody" + CLIENT + "log in as \"root\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"a\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"b\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "watch \"c\": rejected: .*"))
                 .noneMatch(line -> line.contains("hidden") || line.contains("guess"));
     }
 }

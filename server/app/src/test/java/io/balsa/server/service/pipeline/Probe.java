@@ -41,7 +41,8 @@ final class Probe implements AutoCloseable {
             Pattern.compile("user name is empty|permission denied|invalid auth token");
     private static final Pattern NO_QUORUM =
             Pattern.compile(
-                    "(?i)no leader|in time|timed out|no group yet|ForwardToLeader|TimedOut");
+                    "(?i)no leader|in time|timed out|not part of a cluster"
+                            + " yet|ForwardToLeader|TimedOut");
 
     /// The requests that need more than an empty message. `KEY` is the key, and `BASE64` the same
     /// in Base64.

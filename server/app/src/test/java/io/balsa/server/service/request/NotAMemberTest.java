@@ -35,14 +35,14 @@ class NotAMemberTest {
     @Test
     void aStrangerSaysHowItComesIntoAGroup() {
         assertThat(NotAMember.explain(noLeader, MembershipStatus.NOT_A_MEMBER))
-                .hasMessageContaining("belongs to no group yet: found one");
+                .hasMessageContaining("is not part of a cluster yet: bootstrap one");
     }
 
     @Test
     void aRemovedMemberSendsItsClientsToTheOthersAndStillSaysWhatMayHaveHappened() {
         var explained = NotAMember.explain(timedOut, MembershipStatus.REMOVED);
 
-        assertThat(explained).hasMessageContaining("was removed from its group: ask another");
+        assertThat(explained).hasMessageContaining("was removed from its cluster: use another");
         assertThat(explained.category()).isEqualTo(FailureCategory.TIMED_OUT);
         assertThat(explained.mayHaveHappened()).isTrue();
     }
@@ -68,7 +68,7 @@ class NotAMemberTest {
         var group = Membership.ofVoters(new TreeMap<>(Map.of(ONE, "a:1")));
 
         assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, Membership.NONE))
-                .contains("belongs to no group yet");
+                .contains("is not part of a cluster yet");
         assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, ONE, Membership.NONE)).isNull();
         assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, group)).isNull();
         assertThat(rejectionReason(MembershipStatus.LEARNER, null, group)).isNull();

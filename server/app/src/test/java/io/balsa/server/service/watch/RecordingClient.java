@@ -37,7 +37,7 @@ final class RecordingClient implements WatchClient {
 
     @Override
     public void onRejected(String reason, long revision) {
-        configured.add("refused: " + reason);
+        configured.add("rejected: " + reason);
     }
 
     @Override
@@ -50,7 +50,7 @@ final class RecordingClient implements WatchClient {
 
     @Override
     public void onProgress(long watchId, long revision) {
-        configured.add("%d has come to %d".formatted(watchId, revision));
+        configured.add("%d progressed to %d".formatted(watchId, revision));
     }
 
     @Override

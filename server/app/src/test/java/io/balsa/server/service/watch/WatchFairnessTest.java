@@ -81,7 +81,7 @@ class WatchFairnessTest {
 
         attack.requestProgress();
         assertHonestIsServedPromptly();
-        while (!hostile.configured.getLast().startsWith("-1 has come to")) {
+        while (!hostile.configured.getLast().startsWith("-1 progressed to")) {
             hub.turn();
         }
 

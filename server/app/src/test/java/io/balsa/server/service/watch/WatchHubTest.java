@@ -244,7 +244,7 @@ class WatchHubTest {
         client.room = 1;
         stream.resume();
         settle();
-        assertThat(client.configured).endsWith("-1 has come to 6").hasSize(3);
+        assertThat(client.configured).endsWith("-1 progressed to 6").hasSize(3);
     }
 
     @Test
@@ -263,8 +263,8 @@ class WatchHubTest {
                         "1 created at 1",
                         "0 created at 1",
                         "2 created at 1",
-                        "refused: mvcc: duplicate watch ID provided on the WatchStream",
-                        "refused: mvcc: watcher range is empty",
+                        "rejected: mvcc: duplicate watch ID provided on the WatchStream",
+                        "rejected: mvcc: watcher range is empty",
                         "2 cancelled");
         assertThat(client.requestsDone).isEqualTo(7);
     }
@@ -277,7 +277,7 @@ class WatchHubTest {
         settle();
 
         assertThat(client.configured)
-                .containsExactly("0 created at 1", "refused: no", "0 cancelled");
+                .containsExactly("0 created at 1", "rejected: no", "0 cancelled");
         assertThat(client.requestsDone).isEqualTo(3);
     }
 
@@ -319,7 +319,7 @@ class WatchHubTest {
             talkative.turn();
         }
 
-        assertThat(client.configured.get(1)).isEqualTo("0 has come to 4");
+        assertThat(client.configured.get(1)).isEqualTo("0 progressed to 4");
         assertThat(client.configured.get(2)).contains("0 cancelled", "permission denied");
     }
 
@@ -332,7 +332,7 @@ class WatchHubTest {
 
         changes.put("z", 2);
         settle();
-        assertThat(client.configured).endsWith("-1 has come to 3");
+        assertThat(client.configured).endsWith("-1 progressed to 3");
     }
 
     @Test

@@ -115,7 +115,7 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/init", "[]")).startsWith("200 {\"Err\":{\"AlreadyFounded\"");
         assertThat(http.post(server, "/change-membership", "[1,9]"))
                 .startsWith(
-                        "200 {\"Err\":{\"UnknownMember\":{\"message\":\"the group has no member 9");
+                        "200 {\"Err\":{\"UnknownMember\":{\"message\":\"the cluster has no member 9");
         assertThat(http.post(server, "/change-membership", "[]"))
                 .startsWith("200 {\"Err\":{\"Refused\":{\"message\":\"no voter would be left");
     }
@@ -126,7 +126,7 @@ class OpenraftRoutesTest {
         for (var address : new String[] {"nowhere", "h:0", "0.0.0.0:2380", "under_score:1"}) {
             assertThat(http.post(server, "/add-learner", "[2,'%s']".formatted(address)))
                     .as(address)
-                    .startsWith("400 the address of member 2: ");
+                    .startsWith("400 invalid address for member 2: ");
         }
     }
 

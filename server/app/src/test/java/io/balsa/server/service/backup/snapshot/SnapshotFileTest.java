@@ -233,7 +233,7 @@ class SnapshotFileTest {
 
             assertThatThrownBy(() -> SnapshotFile.open(file))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("it is damaged: its SHA-256");
+                    .hasMessageContaining("it is corrupt: SHA-256 mismatch");
         }
         Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
         assertThatThrownBy(() -> SnapshotFile.open(file).keyValues(_ -> {}))
@@ -309,11 +309,11 @@ class SnapshotFileTest {
     @Test
     void refusesWhatIsSomethingElse() throws Exception {
         var file = directory.resolve("text");
-        Files.writeString(file, "no snapshot".repeat(1_000));
+        Files.writeString(file, "not an etcd or Balsa snapshot".repeat(1_000));
 
         assertThatThrownBy(() -> SnapshotFile.open(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("it is no snapshot of etcd or Balsa");
+                .hasMessageContaining("it is not an etcd or Balsa snapshot");
     }
 
     private void write(int commands) {
