@@ -73,7 +73,7 @@ class CheckedContractsTest {
         try (var before = new OpenResources()) {
             var disks = StorageOpener.open(config, before);
             disks.log().write(first);
-            before.release(disks.claim()); // As by a member that ran.
+            before.release(disks.claim()); // As a member that has run would.
         }
         var disks = StorageOpener.open(config, parts);
         disks.log().write(new LogWrite(null, 1, List.of(blank(2))));
@@ -89,7 +89,7 @@ class CheckedContractsTest {
         return ConfigReader.withoutFile(settings);
     }
 
-    /// The member is a group of its own.
+    /// The member is a single-member cluster.
     private static Entry alone() {
         var voters = Membership.ofVoters(new TreeMap<>(Map.of(MemberId.of(1), "127.0.0.1:1")));
         var payload = MembershipFormat.encode(voters);

@@ -74,8 +74,8 @@ class ConfiguredMembersTest {
         }
     }
 
-    /// The leader transfers leadership to the third member by itself, and not to the one with the
-    /// lower priority.
+    /// The leader transfers leadership to the third member automatically, and not to the one with
+    /// the lower priority.
     @Test
     void leadByTheirPriorities() throws Exception {
         var priorities = new String[] {"1", "0", "100"};

@@ -39,8 +39,8 @@ class CorruptDataTest {
 
     @RegisterExtension final TestMembers members = new TestMembers();
 
-    /// @param kind the folder of the file
-    /// @param suffix how its name ends
+    /// @param kind the directory of the file
+    /// @param suffix the suffix of its name
     @ParameterizedTest
     @CsvSource({
         "segmented, memory, log, .log",
@@ -76,8 +76,8 @@ class CorruptDataTest {
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
     }
 
-    /// Members write deltas only for large stores. What this one holds does not matter, because it
-    /// is to be damaged.
+    /// Members write deltas only for large stores. This one's content does not matter, because it
+    /// will be corrupted.
     private static void addDelta(Path directory) throws IOException {
         try (var snapshots = DiskSnapshots.open(FileDisk.open(directory))) {
             var base = requireNonNull(snapshots.newest());
@@ -89,7 +89,7 @@ class CorruptDataTest {
         }
     }
 
-    /// Two of three members have other damage. The third one is sound, and has everything.
+    /// Two of three members are corrupt in different ways. The third is intact and has all data.
     @Test
     void theOnlySoundMemberReplacesTheDataOfAllOthers() throws Exception {
         var settings = members.settingsOfThree();

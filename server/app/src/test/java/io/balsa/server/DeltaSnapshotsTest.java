@@ -21,7 +21,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Snapshots of a large store cost what changed. They are merged, and a start reads them.
+/// The cost of a large store's snapshot is proportional to what changed. Deltas are merged, and
+/// read at startup.
 class DeltaSnapshotsTest {
     private static final int KEYS = 1_000;
     private static final ByteString LARGE = ByteString.copyFrom(new byte[20_000]);

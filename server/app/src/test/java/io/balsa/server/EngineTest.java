@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Members with their pairs in memory and in RocksDB are one group.
+/// Members with the in-memory and the RocksDB engine can share a cluster.
 class EngineTest {
     private static final int KEYS = 60;
     private static final ByteString LARGE = ByteString.copyFrom(new byte[1 << 19]);
@@ -96,8 +96,8 @@ class EngineTest {
         return keys(server).range(all.build()).toBuilder().clearHeader().build();
     }
 
-    /// A member with pairs in RocksDB that take more than its history may. Their keys begin with a,
-    /// and belong to the lease 7.
+    /// A RocksDB member whose key-values exceed its history limit. Their keys start with `a` and
+    /// are attached to lease 7.
     private Server withMoreThanItsHistoryHolds() throws Exception {
         var server =
                 members.alone(

@@ -19,7 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 
-/// What the store and the snapshots throw becomes the codes and fields that operators are promised.
+/// Exceptions from the store and the snapshots map to the documented error codes and fields.
 class InstallFailureTest {
     private static final SnapshotId DELTA = new SnapshotId(5, new EntryId(1, 9), 10, 0);
 

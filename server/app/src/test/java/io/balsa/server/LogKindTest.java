@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Changes what keeps the log of a member, as docs/operate/rocksdb.md says.
+/// Migrates a member's log to another implementation, as docs/operate/rocksdb.md describes.
 class LogKindTest {
     private static final String KIND = "storage.log";
 

@@ -190,7 +190,7 @@ class MovedMembersTest {
         return MemberAddress.newBuilder().setId(id).setPeerAddress(address).build();
     }
 
-    /// Asks the leader, and repeats that if leadership changes, which happens on a busy machine.
+    /// Calls the leader, and retries if leadership changes, which happens on a busy machine.
     private void insist(List<Server> servers, Consumer<AdminServiceBlockingStub> change) {
         TestMembers.await(() -> {
             try {

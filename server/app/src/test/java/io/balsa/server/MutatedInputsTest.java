@@ -49,10 +49,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// No decoder believes a length before it has seen the bytes: whatever is changed in an input, it
-/// is read or refused with about the memory that the sound one takes.
+/// No decoder trusts a length before it has seen the bytes: a mutated input is read or rejected
+/// with about as much memory as the intact one.
 ///
-/// `-Dmutations.seconds=3600` goes on for an hour with each decoder.
+/// `-Dmutations.seconds=3600` fuzzes each decoder for an hour.
 class MutatedInputsTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 0);
     private static final int ROUNDS = 1_000;
@@ -68,13 +68,13 @@ class MutatedInputsTest {
 
     @TempDir private Path directory;
 
-    /// Reads on the calling thread, and refuses with an [IOException].
+    /// Reads on the calling thread, and rejects bad input with an [IOException].
     @FunctionalInterface
     private interface Decoder {
         void read(byte[] input) throws IOException;
     }
 
-    /// Without the checksum, as a copied database of etcd.
+    /// Without the checksum, like a copied etcd database.
     @Test
     void aBackupIsReadOrRefused() throws IOException {
         var out = new ByteArrayOutputStream();
@@ -99,7 +99,7 @@ class MutatedInputsTest {
                 });
     }
 
-    /// A restoration has the same reader as a merge, but on another thread.
+    /// A restore uses the same reader as a merge, but on another thread.
     @Test
     void aStateIsReadOrRefused() throws IOException {
         var merger = new KvStore().merger();
@@ -197,7 +197,8 @@ class MutatedInputsTest {
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         for (var round = 0L; round < ROUNDS || System.nanoTime() < end; round++) {
             var input = mutated(sound, used);
-            if (allocatedBytes(input, decoder) > bytesMax) { // Perhaps it has loaded classes.
+            if (allocatedBytes(input, decoder)
+                    > bytesMax) { // The first run may have loaded classes.
                 assertThat(allocatedBytes(input, decoder))
                         .as("round %d", round)
                         .isLessThanOrEqualTo(bytesMax);
@@ -216,7 +217,7 @@ class MutatedInputsTest {
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /// @param used the places that are not zero: files have much padding
+    /// @param used the positions that are not zero, because files have much padding
     private byte[] mutated(byte[] sound, int[] used) {
         var bytes = sound.clone();
         var buffer = ByteBuffer.wrap(bytes);

@@ -11,8 +11,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.Map;
 
-/// Checks that requests that the client port refuses are counted and have a request id, like all
-/// others.
+/// Requests that the client port rejects are counted and get a request id, like all others.
 class PortRejectionsTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -47,7 +46,7 @@ class PortRejectionsTest {
         expect(server, request, status, words, 1);
     }
 
-    /// @param count the number of refused requests so far
+    /// @param count the number of rejected requests so far
     private static void expect(
             Server server, String request, String status, String words, int count)
             throws IOException {

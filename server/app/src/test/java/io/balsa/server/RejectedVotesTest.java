@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Checks how refused votes are counted. With pre-votes they are rare, so the test uses a member
+/// Checks how rejected votes are counted. With pre-vote they are rare, so the test uses a member
 /// that missed an election.
 class RejectedVotesTest {
     private static final MemberId ASKED = MemberId.of(1);

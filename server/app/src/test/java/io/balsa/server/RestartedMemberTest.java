@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// What clients see at a member that has just started, or was removed: nothing older than they
-/// know.
+/// A member that has just started, or was removed, never serves clients data older than they have
+/// seen.
 class RestartedMemberTest {
     private static final int KEYS = 200;
 

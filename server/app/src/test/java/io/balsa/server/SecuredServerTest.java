@@ -42,7 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Checks members that allow only some clients, and even fewer to administer the group.
+/// Checks members that restrict client access, and restrict administration further.
 class SecuredServerTest {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Files with the certificates of an authority.
+/// Certificate files issued by one CA.
 public final class TestCertificates {
     private final TestAuthority authority;
     private final Path directory;
@@ -16,7 +16,7 @@ public final class TestCertificates {
         this(directory, TestAuthority.named("authority"));
     }
 
-    /// The files of another authority.
+    /// The files of another CA.
     public TestCertificates(Path directory, TestAuthority authority) throws IOException {
         this.directory = directory;
         this.authority = authority;

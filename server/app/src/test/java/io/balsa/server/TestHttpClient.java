@@ -21,22 +21,22 @@ public final class TestHttpClient implements AfterEachCallback {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /// Returns the status and the body, separated by a blank.
+    /// Returns the status and the body, separated by a space.
     public String get(Server server, String target, String... headers) throws Exception {
         return line(send(server, "GET", target, "", headers));
     }
 
-    /// Returns the status and the body, separated by a blank.
+    /// Returns the status and the body, separated by a space.
     public String post(Server server, String target, String body) throws Exception {
         return line(send(server, "POST", target, body.replace('\'', '"')));
     }
 
-    /// Returns the body of an answer with status 200.
+    /// Returns the body of a response with status 200.
     public JsonNode json(Server server, String target, String... headers) throws Exception {
         return ok(get(server, target, headers));
     }
 
-    /// Returns the body of an answer with status 200.
+    /// Returns the body of a response with status 200.
     public JsonNode postJson(Server server, String target, String body) throws Exception {
         return ok(post(server, target, body));
     }

@@ -32,7 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Real members on loopback with their own folders, which are deleted when the test ends.
+/// Real members on loopback, each with a data directory that is deleted when the test ends.
 public final class TestMembers implements AfterEachCallback {
     /// Settings with which the shortest lease outlasts a pause of a busy machine.
     public static final Map<String, String> LONGER_LEASES =
@@ -44,12 +44,12 @@ public final class TestMembers implements AfterEachCallback {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /// One member that is a cluster of its own, leads it, and has applied its first entry.
+    /// A single-member cluster that has elected itself and applied its first entry.
     public Server alone() throws Exception {
         return alone(Map.of());
     }
 
-    /// The same, with additional settings.
+    /// A single-member cluster with additional settings.
     public Server alone(Map<String, String> more) throws Exception {
         var settings = new HashMap<>(settings(directory()));
         settings.putAll(more);
@@ -74,8 +74,8 @@ public final class TestMembers implements AfterEachCallback {
         return three(Map.of());
     }
 
-    /// The same, but a leader without a quorum continues for some seconds, so that a request can
-    /// reach it on any machine.
+    /// Three members whose leader keeps leading for some seconds without a quorum, so that a
+    /// request can reach it even on a slow machine.
     public List<Server> threeWithSlowStepDown() throws Exception {
         return three(Map.of("raft.election_timeout_ms", "5000"));
     }
@@ -86,8 +86,9 @@ public final class TestMembers implements AfterEachCallback {
         return startAll(settings);
     }
 
-    /// Starts members that agree on the leader, any one of which may stop. The first one starts
-    /// last, because it creates the group and is elected at once when the others run.
+    /// Starts a cluster that has a leader and tolerates the loss of any one member. Member 1 starts
+    /// last, because it bootstraps the cluster and is elected immediately if the others are
+    /// running.
     public List<Server> startAll(List<Map<String, String>> settings) throws Exception {
         var servers = new ArrayList<Server>();
         for (var each : settings.reversed()) {
@@ -111,7 +112,7 @@ public final class TestMembers implements AfterEachCallback {
         return last;
     }
 
-    /// Three members that know each other and wait for somebody to create their group.
+    /// Three members that know each other but have not been bootstrapped.
     public List<Server> threeUnbootstrapped() throws Exception {
         var servers = new ArrayList<Server>();
         for (var each : settingsOfThree()) {
@@ -121,8 +122,8 @@ public final class TestMembers implements AfterEachCallback {
         return servers;
     }
 
-    /// The settings of the members of a cluster of three. Their ports for clients are fixed, as in
-    /// production: others hear of a port that is chosen later only when they connect again.
+    /// The settings of a three-member cluster. Client ports are fixed, as in production: peers
+    /// learn an ephemeral port only when they reconnect.
     public List<Map<String, String>> settingsOfThree() throws IOException {
         var ports = FreePorts.choose(6);
         var all = new ArrayList<Map<String, String>>();
@@ -144,7 +145,7 @@ public final class TestMembers implements AfterEachCallback {
         return all;
     }
 
-    /// The settings of a member that joins the group of `first` with this id and peer address.
+    /// The settings of a member that joins the cluster of `first` with this id and peer address.
     public Map<String, String> joining(long id, String address, List<Server> first)
             throws IOException {
         var settings = new HashMap<>(settings(directory()));
@@ -165,7 +166,7 @@ public final class TestMembers implements AfterEachCallback {
         return keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 
-    /// Closes a member that somebody else has started when the test ends.
+    /// Closes a member that was started elsewhere when the test ends.
     Server keep(Server server) {
         open.push(server);
         return server;
@@ -182,7 +183,7 @@ public final class TestMembers implements AfterEachCallback {
         return channel;
     }
 
-    /// A new folder for data.
+    /// A new data directory.
     public Path directory() throws IOException {
         var directory = Files.createTempDirectory("balsa-test-");
         open.addLast(() -> delete(directory));
@@ -203,7 +204,7 @@ public final class TestMembers implements AfterEachCallback {
         return server.state().role() instanceof Role.Leader;
     }
 
-    /// Waits until something is true.
+    /// Waits until a condition holds.
     public static void await(BooleanSupplier condition) {
         var start = System.nanoTime();
         while (!condition.getAsBoolean()) {

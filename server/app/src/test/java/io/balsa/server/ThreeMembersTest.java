@@ -76,8 +76,9 @@ class ThreeMembersTest {
         }
     }
 
-    /// The leader had added the write to its log, so its result is unknown. When the leader notices
-    /// that it has no quorum, it refuses further writes, and these have certainly not happened.
+    /// The leader had appended the write to its log, so its outcome is unknown. Once the leader
+    /// notices that it has no quorum, it rejects further writes, and those were certainly not
+    /// applied.
     @Test
     void sayWhetherAWriteMayHaveHappenedWhenThereIsNoQuorum() throws Exception {
         var servers = members.threeWithSlowStepDown();

@@ -59,7 +59,7 @@ class TracingTest {
                 .extracting(span -> member(span) + " " + span.getName())
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(
-                                        Stream.of("received", "proposed", "answered")
+                                        Stream.of("received", "proposed", "responded")
                                                 .map(name -> self + " " + name),
                                         Stream.of("1", "2", "3").flatMap(TracingTest::everywhere))
                                 .toList());
@@ -75,7 +75,7 @@ class TracingTest {
         var proposed = named("proposed").getFirst();
         assertThat(received.getParentSpanId()).isEqualTo(CLIENT_SPAN);
         assertThat(proposed.getParentSpanId()).isEqualTo(received.getSpanId());
-        assertThat(named("answered").getFirst().getParentSpanId()).isEqualTo(received.getSpanId());
+        assertThat(named("responded").getFirst().getParentSpanId()).isEqualTo(received.getSpanId());
         assertThat(List.of("appended", "committed", "applied"))
                 .flatMap(this::named)
                 .extracting(SpanData::getParentSpanId)
@@ -162,13 +162,13 @@ class TracingTest {
             TestMembers.await(() -> !bodies.isEmpty());
             assertThat(String.join("", bodies))
                     .contains("received", "proposed", "appended", "committed", "applied")
-                    .contains("answered", "service.instance.id");
+                    .contains("responded", "service.instance.id");
         } finally {
             collector.stop(0);
         }
     }
 
-    /// Repeats the write until it succeeds, each time in a new trace, because leadership may
+    /// Retries the write until it succeeds, each time in a new trace, because leadership may
     /// change.
     private void write(Server server, String color) {
         TestMembers.await(() -> {
@@ -191,7 +191,7 @@ class TracingTest {
     private List<Server> three(int followed) throws Exception {
         var servers = new ArrayList<Server>();
         var settings = members.settingsOfThree();
-        for (var i = settings.size() - 1; i >= 0; i--) { // The first founds the group.
+        for (var i = settings.size() - 1; i >= 0; i--) { // Member 1 bootstraps the cluster.
             servers.addFirst(start(settings.get(i), i < followed));
         }
         servers.forEach(TestMembers::awaitLeader);

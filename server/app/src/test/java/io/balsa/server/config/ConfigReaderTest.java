@@ -167,7 +167,7 @@ class ConfigReaderTest {
                 .hasMessageEndingWith(": write host:port, as in 127.0.0.1:2379 or [::1]:2379");
     }
 
-    /// Its configuration lists the first members, also the one whose place it takes.
+    /// Its configuration lists the initial members, including the one that it replaces.
     @Test
     void aMemberMayJoinAtTheAddressOfOneThatIsLost() throws Exception {
         var config =

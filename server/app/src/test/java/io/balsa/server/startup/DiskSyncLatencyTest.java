@@ -108,7 +108,7 @@ class DiskSyncLatencyTest {
         return new SlowDisk(FileDisk.open(directory.resolve("disk")), writeNanos);
     }
 
-    /// A real disk on which each write takes this long, on the clock of the test.
+    /// A real disk on which each write takes this long by the test's clock.
     private final class SlowDisk implements Disk {
         private final Disk disk;
         private final long writeNanos;

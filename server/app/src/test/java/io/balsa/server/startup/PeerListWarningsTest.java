@@ -38,7 +38,7 @@ class PeerListWarningsTest {
                 .contains("3=h:3}");
     }
 
-    /// They are told whom they join by the first members, which may have gone since.
+    /// A joining member identifies its cluster by the initial members, which may have left since.
     @Test
     void hasNothingToSayOfFirstMembersThatAreGoneToOneThatJoins() throws Exception {
         var joining =

@@ -41,7 +41,7 @@ class PasswordsTest {
         assertThat(Passwords.isHash(hash)).isFalse();
     }
 
-    /// etcd's Go client logs in anew for each watch and each stream that keeps leases alive.
+    /// etcd's Go client logs in again for every watch and every keep-alive stream.
     @Test
     void whoHasLoggedInBeforeDoesNotWaitForThoseWhoGuessForOtherUsers() {
         var ofAnn = loggedIn("ann", "word");
@@ -52,7 +52,8 @@ class PasswordsTest {
         assertThat(passwords.check(here, "ann", "word", ofAnn)).isCompletedWithValue(true);
     }
 
-    /// Otherwise a guesser needs no hash: a password that is not accepted at once is wrong.
+    /// Otherwise an attacker could skip the hash: a password that is not accepted immediately is
+    /// wrong.
     @Test
     void theRightPasswordIsTreatedLikeAnyOtherWhileSomebodyGuesses() {
         var hash = loggedIn("root", "secret");

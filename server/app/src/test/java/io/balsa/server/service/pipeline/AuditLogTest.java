@@ -157,7 +157,7 @@ class AuditLogTest {
         var _ = KVGrpc.newBlockingStub(members.channel(server)).range(request);
     }
 
-    /// The first answer to a watch.
+    /// The first response to a watch.
     private WatchResponse watch(Server server, String key) throws Exception {
         var first = new CompletableFuture<WatchResponse>();
         var requests =

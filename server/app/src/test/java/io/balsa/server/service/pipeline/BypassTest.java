@@ -53,7 +53,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 
-/// Ways past authentication that have existed.
+/// Regression tests for authentication bypasses.
 class BypassTest {
     private static final String READ = "{'key':'c2VjcmV0'}";
     private static final String INVALID_TOKEN = "invalid auth token";
@@ -164,7 +164,7 @@ class BypassTest {
         }
     }
 
-    /// Repeats a call until the member has a quorum.
+    /// Retries a call until the member has a quorum.
     private static CompletableFuture<Outcome> decided(Probe probe, String endpoint, String token) {
         return probe.call(endpoint, token, "secret")
                 .thenCompose(outcome ->

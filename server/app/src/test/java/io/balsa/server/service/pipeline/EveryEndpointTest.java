@@ -74,7 +74,7 @@ class EveryEndpointTest {
     private static final List<String> DISRUPTIVE =
             List.of("balsa.v1.AdminService/RotateTokenKey", "etcdserverpb.Auth/AuthDisable");
 
-    /// An empty member refuses these because a cluster exists, which tells nobody anything.
+    /// An empty member rejects these because a cluster exists, which reveals nothing.
     private static final Set<String> FOUNDING =
             names("balsa.v1.AdminService/Init, POST /init, POST /admin/init");
 

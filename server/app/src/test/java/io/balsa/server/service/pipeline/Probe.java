@@ -34,8 +34,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Calls any RPC or route of a member with a plausible request, and says whether it got past the
-/// gate.
+/// Calls any RPC or route of a member with a plausible request, and reports whether it was
+/// authorized.
 final class Probe implements AutoCloseable {
     private static final Pattern DENIED =
             Pattern.compile("user name is empty|permission denied|invalid auth token");
@@ -86,7 +86,7 @@ final class Probe implements AutoCloseable {
                     """);
 
     enum Outcome {
-        /// The caller was refused.
+        /// The caller was denied.
         DENIED,
 
         /// The member could not decide, or could not execute the request, without a quorum.
@@ -211,7 +211,7 @@ final class Probe implements AutoCloseable {
             this.outcome = outcome;
         }
 
-        /// A watch is refused in a response.
+        /// A watch is rejected in a response.
         @Override
         public void onMessage(DynamicMessage response) {
             var reason = response.getDescriptorForType().findFieldByName("cancel_reason");

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 class RetryingRequestTest {
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /// For requests that never come to an end: a test has to wait so long.
+    /// For requests that never complete: the test has to wait this long.
     private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final RaftException noLeader = new RaftException.NoLeader("none");
@@ -101,7 +101,7 @@ class RetryingRequestTest {
         assertThat(failure.mayHaveHappened()).isFalse();
     }
 
-    /// The member itself says so: it knows that no group would answer.
+    /// The member itself reports this: it knows that no cluster would respond.
     @Test
     void endsAtOnceWhenAnotherTryIsOfNoUse() {
         var rejection =
@@ -136,7 +136,7 @@ class RetryingRequestTest {
         assertThat(failure.mayHaveHappened()).isFalse();
     }
 
-    /// Without a leader, a try takes a moment, in which the time may be up.
+    /// Without a leader an attempt is brief, but the deadline may pass during it.
     @Test
     void awaitsTheRefusalOfATryThatHasJustBegun() {
         var tries = new ArrayDeque<>(List.of(failed(noLeader)));
@@ -219,7 +219,7 @@ class RetryingRequestTest {
         assertThat(response.get(60, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
-    /// Its time does not run any more when the group has answered.
+    /// Its timeout no longer applies once the cluster has responded.
     @Test
     void failsWhenItsAnswerCannotBeCreated() {
         var full = new IllegalStateException("no thread is left");
@@ -240,7 +240,7 @@ class RetryingRequestTest {
                 .isSameAs(full);
     }
 
-    /// A request that meets `setbacks`, one after the other, and then is done.
+    /// A request that fails with each of `setbacks` in turn, and then succeeds.
     private CompletableFuture<String> request(Kind kind, RaftException... setbacks) {
         Queue<RaftException> left = new ArrayDeque<>(List.of(setbacks));
         return start(

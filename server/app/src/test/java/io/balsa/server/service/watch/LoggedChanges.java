@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A log of changes as a store leaves it, and all of them, whatever is compacted.
+/// A change log as a store produces it, plus a record of all changes that compaction does not
+/// affect.
 final class LoggedChanges {
     private final KeyChangeLog log = new KeyChangeLog(1, 1);
     private final List<RevisionChanges> all = new ArrayList<>();
@@ -48,7 +49,7 @@ final class LoggedChanges {
         delete(KeyRange.of(Bytes.of(key)));
     }
 
-    /// Deletes what is there of a range, at one revision.
+    /// Deletes the existing keys of a range, in one revision.
     void delete(KeyRange range) {
         var revision = log.lastRevision() + 1;
         var deleted =

@@ -7,20 +7,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A client that remembers what it was shown, and takes as much as it is told to.
+/// A client that records what it receives, and accepts a configurable number of responses.
 final class RecordingClient implements WatchClient {
-    /// What was said that is no event, as text.
+    /// The responses other than events, as text.
     final List<String> configured = new ArrayList<>();
 
     private final Map<Long, List<KeyChange>> shown = new HashMap<>();
 
-    /// How many more responses with events it takes.
+    /// How many more responses with events it accepts.
     int room = Integer.MAX_VALUE;
 
     int responses;
     int requestsDone;
 
-    /// What a watch has shown.
+    /// The events that a watch has received.
     List<KeyChange> shown(long watchId) {
         return shown.getOrDefault(watchId, List.of());
     }

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
-/// The hub on one thread, which the test takes the turns of.
+/// Runs the hub on the test's thread, one turn at a time.
 class WatchHubTest {
     private final LoggedChanges changes = new LoggedChanges();
     private final KeyChangeLog log = changes.log();
@@ -51,7 +51,7 @@ class WatchHubTest {
         return new WeakReference<>(somebody);
     }
 
-    /// A removed member goes on for days, and clients may try it all the time.
+    /// A removed member may run for days while clients keep retrying it.
     @Test
     void keepsNothingOfClientsThatComeAfterItsEnd() {
         hub.close();
@@ -368,7 +368,7 @@ class WatchHubTest {
         assertThat(client.configured.getLast()).contains("limits.watch_heap_percent");
     }
 
-    /// Watches of several owners begin and pause while the store is written, and slices end after
+    /// Watches of several owners start and pause while the store is written, and slices end after
     /// any step. Each sees all changes of its keys once, in order.
     @Test
     void everyWatchSeesEveryChangeOfItsKeysOnceAndInOrder() {

@@ -51,7 +51,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// `tests/compatibility/etcdctl/snapshot.sh` lets etcd read such files.
+/// `tests/compatibility/etcdctl/snapshot.sh` checks that etcd reads these files.
 class SnapshotFileTest {
     private static final int KEYS = 300;
     private static final long LEASE = 1_000_000_007;
@@ -161,7 +161,7 @@ class SnapshotFileTest {
         assertThatTheSame(restored);
     }
 
-    /// Otherwise a restored cluster would be open to everybody.
+    /// Otherwise a restored cluster would be open to anyone.
     @Test
     void hasTheUsersAndAsksForPermissionsAgain() throws Exception {
         apply(new ChangeAuth(new AddUser("root", "some hash")));
@@ -274,7 +274,7 @@ class SnapshotFileTest {
         for (var i = 0; i < 2_000; i++) {
             var corrupt = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
             for (var flips = random.nextInt(4); flips >= 0; flips--) {
-                // Mostly in the heads of pages, where the numbers are.
+                // Mostly in the page headers, where the numbers are.
                 var page = random.nextInt(corrupt.length / BoltFormat.PAGE_BYTES);
                 var place = random.nextInt(random.nextBoolean() ? 64 : BoltFormat.PAGE_BYTES);
                 corrupt[page * BoltFormat.PAGE_BYTES + place] = (byte) random.nextInt(256);
