@@ -50,7 +50,7 @@ class CheckedContractsTest {
     }
 
     @Test
-    void stopsWhenItIsToldToCheckThat() throws Exception {
+    void stopsIfContractChecksAreEnabled() throws Exception {
         var node = startOnALogThatChanges(true);
 
         assertThatThrownBy(() -> node.termination().get(LONG.toSeconds(), TimeUnit.SECONDS))
@@ -60,7 +60,7 @@ class CheckedContractsTest {
     }
 
     @Test
-    void goesOnOtherwise() throws Exception {
+    void keepsRunningIfContractChecksAreDisabled() throws Exception {
         var node = startOnALogThatChanges(false);
 
         node.await().recovered(LONG).join();

@@ -25,7 +25,7 @@ class ConfiguredMembersTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void letALeaseConfirmReadsOnlyWhenToldTo() throws Exception {
+    void useLeaseReadsOnlyIfEnabled() throws Exception {
         var strict = members.alone();
         read(strict);
         assertThat(strict.counters().of(RaftCounter.READS_LEASE)).isZero();
@@ -37,7 +37,7 @@ class ConfiguredMembersTest {
     }
 
     @Test
-    void takeASnapshotAfterSoManyEntries() throws Exception {
+    void takeASnapshotAfterTheConfiguredEntries() throws Exception {
         var server = members.alone(Map.of("snapshot.entries_max", "5"));
         for (var i = 0; i < 10; i++) {
             write(server);
@@ -60,7 +60,7 @@ class ConfiguredMembersTest {
     }
 
     @Test
-    void writeFilesOfTheSizeTheyAreToldTo() throws Exception {
+    void writeSegmentsOfTheConfiguredSize() throws Exception {
         var segmentBytes = 2 << 20;
         var directory = members.directory();
         var _ =

@@ -48,7 +48,7 @@ class CorruptDataTest {
         "rocksdb, memory, snapshots, .delta",
         "rocksdb, rocksdb, log-rocksdb/database, .log"
     })
-    void theOthersReplaceDamagedData(String log, String engine, String kind, String suffix)
+    void peersRepairCorruptData(String log, String engine, String kind, String suffix)
             throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(CorruptDataTest::takeSnapshotsOften);
@@ -91,7 +91,7 @@ class CorruptDataTest {
 
     /// Two of three members are corrupt in different ways. The third is intact and has all data.
     @Test
-    void theOnlySoundMemberReplacesTheDataOfAllOthers() throws Exception {
+    void theOnlyIntactMemberRepairsAllOthers() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(member -> member.put("raft.log_segment_bytes", "1048576"));
         var servers = members.startAll(settings);

@@ -47,7 +47,7 @@ class DeltaSnapshotsTest {
 
         assertThat(metric(server, "raft_snapshot_checkpoint_size_bytes.*"))
                 .isGreaterThan(KEYS * 20_000 * 0.9);
-        var before = pairs(server);
+        var before = keyValues(server);
         TestMembers.await(() -> {
             putSome(server);
             return metric(server, "raft_snapshot_delta_chain_length.*") > 0;
@@ -57,7 +57,7 @@ class DeltaSnapshotsTest {
         server.close();
         var again = members.start(settings);
         TestMembers.awaitLeader(again);
-        assertThat(pairs(again)).isEqualTo(before);
+        assertThat(keyValues(again)).isEqualTo(before);
         assertThat(files(settings, ".snapshot")).isEqualTo(1);
     }
 
@@ -75,7 +75,7 @@ class DeltaSnapshotsTest {
     }
 
     /// All keys and values, without their revisions.
-    private Map<ByteString, ByteString> pairs(Server server) {
+    private Map<ByteString, ByteString> keyValues(Server server) {
         var zero = ByteString.copyFrom(new byte[1]);
         var all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
         var found = new HashMap<ByteString, ByteString>();
@@ -97,7 +97,7 @@ class DeltaSnapshotsTest {
         try (var client = HttpClient.newHttpClient()) {
             var text = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
             var line = Pattern.compile("(?m)^" + name + " ([0-9.E]+)$").matcher(text.body());
-            return line.find() ? Double.parseDouble(line.group(1)) : 0;
+            return line.find() ? Double.parseDouble(line.cluster(1)) : 0;
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -37,7 +37,7 @@ class EngineTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void changesMemberByMemberAndAnswersAlike() throws Exception {
+    void supportsARollingChangeWithIdenticalResponses() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> each.put("snapshot.entries_max", "50"));
         var servers = new ArrayList<>(members.startAll(settings));
@@ -65,17 +65,17 @@ class EngineTest {
         TestMembers.awaitLeader(first);
         put(first, "a");
         first.close();
-        assertThat(pairs(settings)).exists();
+        assertThat(keyValues(settings)).exists();
 
         settings.put("storage.engine", "memory");
         var second = members.start(settings);
         TestMembers.awaitLeader(second);
 
         assertThat(all(second).getCount()).isEqualTo(KEYS);
-        assertThat(pairs(settings)).doesNotExist();
+        assertThat(keyValues(settings)).doesNotExist();
     }
 
-    private static Path pairs(Map<String, String> settings) {
+    private static Path keyValues(Map<String, String> settings) {
         return Path.of(settings.get("node.data_dir"), "pairs-rocksdb");
     }
 
@@ -120,7 +120,7 @@ class EngineTest {
     }
 
     @Test
-    void refusesADeletionThatWouldNotFitIntoTheHeap() throws Exception {
+    void rejectsADeletionThatWouldNotFitIntoTheHeap() throws Exception {
         var keys = keys(withMoreThanItsHistoryHolds());
         var range = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
         var all = range.setRangeEnd(ByteString.copyFromUtf8("b")).build();
@@ -143,7 +143,7 @@ class EngineTest {
     }
 
     @Test
-    void endsALeaseWhosePairsTakeMoreThanOneRequestMayDelete() throws Exception {
+    void revokesALeaseWhoseKeysExceedTheDeletionLimit() throws Exception {
         var server = withMoreThanItsHistoryHolds();
         var leases = LeaseGrpc.newBlockingStub(members.channel(server));
 

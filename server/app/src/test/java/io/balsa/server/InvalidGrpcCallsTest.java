@@ -36,7 +36,7 @@ class InvalidGrpcCallsTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void answersInvalidArgumentToWhatIsNoProtobuf() throws Exception {
+    void returnsInvalidArgumentForAMalformedMessage() throws Exception {
         var channel = members.channel(members.alone());
 
         for (var method :
@@ -55,7 +55,7 @@ class InvalidGrpcCallsTest {
     }
 
     @Test
-    void answersInvalidArgumentToAHeaderThatIsNoProtobuf() throws Exception {
+    void returnsInvalidArgumentForAMalformedHeader() throws Exception {
         var headers = new Metadata();
         var once = Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER);
         headers.put(once, new byte[] {(byte) 0xff});
@@ -69,7 +69,7 @@ class InvalidGrpcCallsTest {
     }
 
     @Test
-    void endsTheConnectionOfAClientThatResetsAllItsStreams() throws Exception {
+    void closesTheConnectionOfAClientThatResetsAllItsStreams() throws Exception {
         var server = members.alone();
         var address = server.clientAddress();
         try (var socket = new Socket(address.host(), address.port())) {

@@ -26,7 +26,7 @@ class LogKindTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void changesMemberByMemberWhileTheGroupGoesOn() throws Exception {
+    void supportsARollingMigration() throws Exception {
         var settings = members.settingsOfThree();
         var servers = new ArrayList<>(members.startAll(settings));
         put(servers, "before");
@@ -47,7 +47,7 @@ class LogKindTest {
     }
 
     @Test
-    void goesBackWithAllEntries() throws Exception {
+    void migratesBackWithAllEntries() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put(KIND, "rocksdb");
         var first = members.start(settings);

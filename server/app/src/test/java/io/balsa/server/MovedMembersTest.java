@@ -36,14 +36,14 @@ class MovedMembersTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void aVoterIsReachedElsewhereOnceTheGroupIsTold() throws Exception {
+    void aVoterIsReachedAtItsNewAddressAfterAMove() throws Exception {
         var settings = members.settingsOfThree();
         var servers = members.startAll(settings);
         servers.getLast().close();
         var moved = members.start(moved(settings.getLast()));
 
         var move = MoveRequest.newBuilder().addMembers(address(3, moved)).build();
-        insist(servers.subList(0, 2), leader -> leader.move(move));
+        retryOnLeader(servers.subList(0, 2), leader -> leader.move(move));
 
         TestMembers.await(() -> moved.state().leader() != null);
         TestMembers.await(() ->
@@ -54,7 +54,7 @@ class MovedMembersTest {
     }
 
     @Test
-    void aMemberIsMovedInTheWordsOfEtcd() throws Exception {
+    void aMemberIsMovedThroughTheEtcdApi() throws Exception {
         var leader = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
         var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
         admin(leader).addLearner(learner.build());
@@ -94,7 +94,7 @@ class MovedMembersTest {
         for (var id = 1; id <= 3; id++) {
             correction.addMembers(address(id, servers.get(id - 1)));
         }
-        insist(servers, leader -> leader.move(correction.build()));
+        retryOnLeader(servers, leader -> leader.move(correction.build()));
 
         for (var server : servers) {
             TestMembers.await(() ->
@@ -117,24 +117,24 @@ class MovedMembersTest {
                         .setMember(address(4, servers.getLast()))
                         .setAutoPromote(true)
                         .build();
-        assertThatThrownBy(() -> insist(rest, leader -> leader.addLearner(add)))
+        assertThatThrownBy(() -> retryOnLeader(rest, leader -> leader.addLearner(add)))
                 .hasMessageContaining("member 3 already has the address " + lost);
 
         var remove = RemoveRequest.newBuilder().addMembers(3).build();
-        insist(rest, leader -> leader.remove(remove));
+        retryOnLeader(rest, leader -> leader.remove(remove));
         var joining = new HashMap<>(settings.getLast());
         joining.put("node.node_id", "4");
         joining.put("node.data_dir", members.directory().toString());
         joining.put("cluster.join", "true");
         joining.merge("cluster.peers", "3=" + lost, (others, old) -> others + "," + old);
         var _ = members.start(joining);
-        insist(rest, leader -> leader.addLearner(add));
+        retryOnLeader(rest, leader -> leader.addLearner(add));
 
         TestMembers.await(() -> rest.getFirst().state().membership().isVoter(MemberId.of(4)));
     }
 
     @Test
-    void aLearnerThatHasMovedIsStillToBecomeAVoter() throws Exception {
+    void aMovedLearnerIsStillPromoted() throws Exception {
         var leader = members.alone();
         var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
         admin(leader).addLearner(learner.build());
@@ -191,7 +191,7 @@ class MovedMembersTest {
     }
 
     /// Calls the leader, and retries if leadership changes, which happens on a busy machine.
-    private void insist(List<Server> servers, Consumer<AdminServiceBlockingStub> change) {
+    private void retryOnLeader(List<Server> servers, Consumer<AdminServiceBlockingStub> change) {
         TestMembers.await(() -> {
             try {
                 change.accept(admin(TestMembers.leader(servers)));

@@ -76,7 +76,7 @@ class MutatedInputsTest {
 
     /// Without the checksum, like a copied etcd database.
     @Test
-    void aBackupIsReadOrRefused() throws IOException {
+    void aBackupIsReadOrRejected() throws IOException {
         var out = new ByteArrayOutputStream();
         var content = new ExampleState().content();
         try (var writer = new SnapshotWriter(content, 1, new EntryId(1, 1), SortSpace.HEAP)) {
@@ -101,7 +101,7 @@ class MutatedInputsTest {
 
     /// A restore uses the same reader as a merge, but on another thread.
     @Test
-    void aStateIsReadOrRefused() throws IOException {
+    void aStateIsReadOrRejected() throws IOException {
         var merger = new KvStore().merger();
         check(
                 new ExampleState().snapshot(),
@@ -112,16 +112,16 @@ class MutatedInputsTest {
     }
 
     @Test
-    void theFilesOfAMemberAreReadOrRefused() throws IOException {
-        var sound = filesOfAMember();
+    void theFilesOfAMemberAreReadOrRejected() throws IOException {
+        var intact = filesOfAMember();
         var all = new ByteArrayOutputStream();
-        sound.values().forEach(all::writeBytes);
+        intact.values().forEach(all::writeBytes);
         check(
                 all.toByteArray(),
                 input -> {
                     var disk = new SimulatedDisk(random);
                     var in = new ByteArrayInputStream(input);
-                    for (var each : sound.entrySet()) {
+                    for (var each : intact.entrySet()) {
                         var bytes = in.readNBytes(each.getValue().length);
                         try (var file = disk.create(each.getKey(), bytes.length)) {
                             file.write(0, ByteBuffer.wrap(bytes));
@@ -163,7 +163,7 @@ class MutatedInputsTest {
     }
 
     @Test
-    void httpRequestsAreReadOrRefused() throws IOException {
+    void httpRequestsAreReadOrRejected() throws IOException {
         var requests =
                 "POST /raft/vote HTTP/1.1\r\nHost: here\r\nContent-Length: 000000005\r\n\r\n12345"
                         + "POST /raft/append HTTP/1.1\r\nHost: here\r\n"
@@ -190,13 +190,13 @@ class MutatedInputsTest {
         }
     }
 
-    private void check(byte[] sound, Decoder decoder) throws IOException {
-        decoder.read(sound);
-        var bytesMax = 2 * allocatedBytes(sound, decoder) + SPARE_BYTES;
-        var used = IntStream.range(0, sound.length).filter(place -> sound[place] != 0).toArray();
+    private void check(byte[] intact, Decoder decoder) throws IOException {
+        decoder.read(intact);
+        var bytesMax = 2 * allocatedBytes(intact, decoder) + SPARE_BYTES;
+        var used = IntStream.range(0, intact.length).filter(place -> intact[place] != 0).toArray();
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         for (var round = 0L; round < ROUNDS || System.nanoTime() < end; round++) {
-            var input = mutated(sound, used);
+            var input = mutated(intact, used);
             if (allocatedBytes(input, decoder)
                     > bytesMax) { // The first run may have loaded classes.
                 assertThat(allocatedBytes(input, decoder))
@@ -218,8 +218,8 @@ class MutatedInputsTest {
     }
 
     /// @param used the positions that are not zero, because files have much padding
-    private byte[] mutated(byte[] sound, int[] used) {
-        var bytes = sound.clone();
+    private byte[] mutated(byte[] intact, int[] used) {
+        var bytes = intact.clone();
         var buffer = ByteBuffer.wrap(bytes);
         for (var left = random.nextInt(1, 4); left > 0; left--) {
             var near = used[random.nextInt(used.length)] - random.nextInt(Integer.BYTES);
@@ -227,7 +227,7 @@ class MutatedInputsTest {
             var length = LENGTHS[random.nextInt(LENGTHS.length)];
             switch (random.nextInt(5)) {
                 case 0 -> buffer.put(place, (byte) random.nextInt());
-                case 1 -> buffer.put(place, sound[random.nextInt(sound.length)]);
+                case 1 -> buffer.put(place, intact[random.nextInt(intact.length)]);
                 case 2 -> buffer.put(place, (byte) '7');
                 case 3 -> buffer.putInt(place, length);
                 default -> buffer.putInt(place, Integer.reverseBytes(length));

@@ -76,7 +76,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void letsWhoSendsTheTokenLookAfterTheGroup() throws Exception {
+    void theAdminTokenPermitsAdministration() throws Exception {
         tls.put("admin.token_file", directory.resolve("token").toString());
         var server = members.alone(tls);
 
@@ -126,7 +126,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void letsWhoShowsACertificateLookAfterTheGroup() throws Exception {
+    void aClientCertificatePermitsAdministration() throws Exception {
         tls.put("admin.client_cert_auth", "true");
         var server = members.alone(tls);
 
@@ -146,7 +146,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void letsNobodyInWithoutACertificateWhereItMust() throws Exception {
+    void rejectsClientsWithoutARequiredCertificate() throws Exception {
         tls.put("tls.client_cert_auth", "true");
         var server = members.alone(tls);
 

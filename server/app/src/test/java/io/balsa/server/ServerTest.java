@@ -27,7 +27,7 @@ class ServerTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void leadsAClusterOfItsOwnAndSaysWhichPortsItGot() throws Exception {
+    void leadsASingleMemberClusterAndReportsItsPorts() throws Exception {
         var server = members.alone();
 
         assertThat(server.clientAddress().port()).isPositive();
@@ -36,7 +36,7 @@ class ServerTest {
     }
 
     @Test
-    void endsWhenItIsClosedAndGivesBackItsPortsAndItsFolder() throws Exception {
+    void releasesItsPortsAndDirectoryOnClose() throws Exception {
         var directory = members.directory();
         var server = members.start(TestMembers.settings(directory));
         server.close();
@@ -50,7 +50,7 @@ class ServerTest {
     }
 
     @Test
-    void waitsForOthersUnlessItIsToldToFoundACluster() throws Exception {
+    void waitsForPeersUnlessConfiguredToBootstrap() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
 
@@ -61,7 +61,7 @@ class ServerTest {
     }
 
     @Test
-    void saysWhichPortIsInUseAndWhichKeyChangesIt() throws Exception {
+    void reportsWhichPortIsInUseAndWhichKeyChangesIt() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var address = "127.0.0.1:" + taken.getLocalPort();
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
@@ -91,7 +91,7 @@ class ServerTest {
     }
 
     @Test
-    void saysWhichAddressIsNotThisMachines() throws Exception {
+    void reportsANonLocalListenAddress() throws Exception {
         for (var nowhere : new String[] {"192.0.2.1:0", "no-such-host.invalid:0"}) {
             for (var key : new String[] {"node.listen_addr", "http.listen_addr"}) {
                 var settings = new HashMap<>(TestMembers.settings(members.directory()));
@@ -106,43 +106,43 @@ class ServerTest {
     }
 
     @Test
-    void refusesTheFolderOfAnotherMemberOrCluster() throws Exception {
+    void rejectsTheDirectoryOfAnotherMemberOrCluster() throws Exception {
         var directory = members.directory();
         members.start(TestMembers.settings(directory)).close();
 
-        refuses(directory.toString(), Map.of("node.node_id", "2"), "belongs to");
-        refuses(directory.toString(), Map.of("cluster.name", "other"), "belongs to cluster");
+        rejects(directory.toString(), Map.of("node.node_id", "2"), "belongs to");
+        rejects(directory.toString(), Map.of("cluster.name", "other"), "belongs to cluster");
     }
 
     @Test
-    void refusesAFolderThatIsInUse() throws Exception {
+    void rejectsADirectoryThatIsInUse() throws Exception {
         var directory = members.directory();
         members.start(TestMembers.settings(directory));
 
-        refuses(directory.toString(), Map.of(), "is in use");
+        rejects(directory.toString(), Map.of(), "is in use");
     }
 
     @Test
-    void refusesAFolderOfAnotherFormat() throws Exception {
+    void rejectsADirectoryOfAnotherFormat() throws Exception {
         var directory = members.directory();
         members.start(TestMembers.settings(directory)).close();
         var format = directory.resolve("FORMAT");
         Files.writeString(format, Files.readString(format).replace("version = 1", "version = 9"));
 
-        refuses(directory.toString(), Map.of(), "version 9");
+        rejects(directory.toString(), Map.of(), "version 9");
     }
 
     @Test
-    void refusesAFolderThatCannotBeWritten() throws Exception {
+    void rejectsADirectoryThatCannotBeWritten() throws Exception {
         var file = Files.createFile(members.directory().resolve("file"));
 
-        refuses(file.resolve("data").toString(), Map.of(), "cannot use the data directory");
-        refuses(file.toString(), Map.of(), "cannot use the data directory");
-        refuses("/proc/balsa", Map.of(), "cannot use the data directory /proc/balsa");
+        rejects(file.resolve("data").toString(), Map.of(), "cannot use the data directory");
+        rejects(file.toString(), Map.of(), "cannot use the data directory");
+        rejects("/proc/balsa", Map.of(), "cannot use the data directory /proc/balsa");
     }
 
     @Test
-    void tellsAllThatIsMissingBeforeItStarts() throws Exception {
+    void reportsAllPreflightFailuresAtOnce() throws Exception {
         var file = Files.createFile(members.directory().resolve("file"));
         try (var peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var clients = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -169,7 +169,7 @@ class ServerTest {
     }
 
     @Test
-    void comesBackAlthoughItsConfigurationListsOtherMembersByNow() throws Exception {
+    void restartsAfterItsPeerListHasChanged() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var port = "127.0.0.1:" + FreePorts.one();
         settings.put("node.listen_addr", port);
@@ -185,7 +185,7 @@ class ServerTest {
     }
 
     @Test
-    void handsLeadershipOverBeforeItEnds() throws Exception {
+    void transfersLeadershipOnShutdown() throws Exception {
         var servers = members.threeWithSlowStepDown();
         var leader =
                 servers.stream()
@@ -229,7 +229,7 @@ class ServerTest {
         assertThat(ClusterId.of(ConfigReader.withoutFile(other))).isNotEqualTo(id);
     }
 
-    private void refuses(String directory, Map<String, String> more, String why) throws Exception {
+    private void rejects(String directory, Map<String, String> more, String why) throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("node.data_dir", directory);
         settings.putAll(more);

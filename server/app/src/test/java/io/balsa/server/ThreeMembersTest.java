@@ -45,7 +45,7 @@ class ThreeMembersTest {
     }
 
     @Test
-    void goOnWithoutTheirLeaderAndTakeItBack() throws Exception {
+    void surviveTheLossAndReturnOfTheLeader() throws Exception {
         var settings = members.settingsOfThree();
         var servers = members.startAll(settings);
         var leader = TestMembers.leader(servers);
@@ -80,7 +80,7 @@ class ThreeMembersTest {
     /// notices that it has no quorum, it rejects further writes, and those were certainly not
     /// applied.
     @Test
-    void sayWhetherAWriteMayHaveHappenedWhenThereIsNoQuorum() throws Exception {
+    void reportAnUnknownOutcomeWithoutAQuorum() throws Exception {
         var servers = members.threeWithSlowStepDown();
         var leader = TestMembers.leader(servers);
         put(leader, "warm", "up");

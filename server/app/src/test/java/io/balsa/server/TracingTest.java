@@ -87,7 +87,7 @@ class TracingTest {
     }
 
     @Test
-    void aMemberThatFollowsNothingAppliesWhatOthersFollow() throws Exception {
+    void aMemberWithoutTracingAppliesTracedWrites() throws Exception {
         var servers = three(2);
 
         write(servers.getFirst(), "blue");
@@ -98,7 +98,7 @@ class TracingTest {
     }
 
     @Test
-    void followsCallsOverGrpc() throws Exception {
+    void tracesGrpcCalls() throws Exception {
         var server = alone(Map.of());
         var headers = new Metadata();
         headers.put(Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER), nextTrace());
@@ -116,7 +116,7 @@ class TracingTest {
     }
 
     @Test
-    void followsNothingThatTheClientDoesNotSample() throws Exception {
+    void tracesNothingThatTheClientDoesNotSample() throws Exception {
         var server = alone(Map.of());
 
         var unsampled = "00-%032x-%s-00".formatted(77, CLIENT_SPAN);
@@ -128,7 +128,7 @@ class TracingTest {
     }
 
     @Test
-    void followsAsManyAsItIsToldWhereTheClientDoesNotSay() throws Exception {
+    void usesTheSampleRatioIfTheClientDoesNotDecide() throws Exception {
         var server = alone(Map.of("tracing.sample_ratio", "0"));
 
         http.send(server, "POST", "/kv/color", "blue");
@@ -187,12 +187,12 @@ class TracingTest {
         return "00-%032x-%s-01".formatted(trace, CLIENT_SPAN);
     }
 
-    /// Three members. The first `followed` of them record traces.
-    private List<Server> three(int followed) throws Exception {
+    /// Three members. The first `traced` of them record traces.
+    private List<Server> three(int traced) throws Exception {
         var servers = new ArrayList<Server>();
         var settings = members.settingsOfThree();
         for (var i = settings.size() - 1; i >= 0; i--) { // Member 1 bootstraps the cluster.
-            servers.addFirst(start(settings.get(i), i < followed));
+            servers.addFirst(start(settings.get(i), i < traced));
         }
         servers.forEach(TestMembers::awaitLeader);
         return servers;
@@ -206,10 +206,10 @@ class TracingTest {
         return server;
     }
 
-    private Server start(Map<String, String> settings, boolean isFollowed) throws Exception {
+    private Server start(Map<String, String> settings, boolean isTraced) throws Exception {
         var config = ConfigReader.withoutFile(settings);
         var spans = SimpleSpanProcessor.create(exporter);
-        var tracing = isFollowed ? Tracing.to(config.node().id(), config.tracing(), spans) : null;
+        var tracing = isTraced ? Tracing.to(config.node().id(), config.tracing(), spans) : null;
         return members.keep(Server.start(config, tracing, OpenPorts.ALL));
     }
 

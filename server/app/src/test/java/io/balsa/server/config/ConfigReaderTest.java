@@ -90,7 +90,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void readsTheExampleFromWhichEverybodyStarts() throws Exception {
+    void readsTheExampleConfiguration() throws Exception {
         var config = ConfigReader.read(Path.of("../../config.toml.example"), Overrides.none());
 
         var alone = ConfigReader.withoutFile(Map.of("cluster.bootstrap", "true"));
@@ -98,7 +98,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void letsSettingsBesideTheFileWin() throws Exception {
+    void overridesTakePrecedenceOverTheFile() throws Exception {
         var config =
                 ConfigReader.parse(
                         "config.toml",
@@ -149,14 +149,14 @@ class ConfigReaderTest {
                     raft.heartbeat_ms = 1 | unknown key raft.heartbeat_ms
                     turbo = true | unknown key turbo
                     """)
-    void saysWhatIsWrongAndWhere(String line, String message) {
+    void reportsWhatIsWrongAndWhere(String line, String message) {
         assertThatThrownBy(() -> parse("# A comment first.\n" + line))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("config.toml:2: " + message);
     }
 
     @Test
-    void endsItsLongMessagesWithWhatWouldBeRight() {
+    void longMessagesEndWithTheFix() {
         assertThatThrownBy(() -> parse("raft.election_timeout_ms = 100"))
                 .hasMessageEndingWith(
                         ": heartbeat_interval_ms must be less than election_timeout_ms");
@@ -196,7 +196,7 @@ class ConfigReaderTest {
                     9 | 127.0.0.1:1    | cluster.peers contains duplicate node_id: 9
                     2 | 127.0.0.1:9    | cluster.peers contains duplicate addr: 127.0.0.1:9
                     """)
-    void saysWhichPeerIsWrong(long id, String address, String message) {
+    void reportsWhichPeerIsWrong(long id, String address, String message) {
         var text =
                 """
                 [[cluster.peers]]
@@ -216,7 +216,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void missesWhatAPeerMustHave() {
+    void requiresAPeersIdAndAddress() {
         assertThatThrownBy(() -> parse("[[cluster.peers]]\nclient_addr = \"h:1\""))
                 .hasMessage(
                         """
@@ -228,7 +228,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void reportsEveryMistakeAtOnce() {
+    void reportsAllErrorsAtOnce() {
         var text =
                 """
                 [node]
@@ -264,7 +264,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void wantsToKnowWhereTheOthersReachThisMember() {
+    void requiresARoutableAdvertiseAddress() {
         var peers = "[[cluster.peers]]\nnode_id = 2\naddr = \"10.0.0.2:2380\"\n";
         for (var nowhere : new String[] {"0.0.0.0:2380", "[::]:2380", "10.0.0.1:0"}) {
             assertThatThrownBy(
@@ -274,7 +274,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void saysWhereAFileIsNoToml() {
+    void reportsTheLineOfATomlSyntaxError() {
         assertThatThrownBy(() -> parse("[node]\nnode_id = = 1"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("config.toml:2: invalid TOML: ");
@@ -284,7 +284,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void saysWhichFileItCannotRead(@TempDir Path directory) {
+    void reportsWhichFileItCannotRead(@TempDir Path directory) {
         var missing = directory.resolve("none.toml");
         assertThatThrownBy(() -> ConfigReader.read(missing, Overrides.none()))
                 .isInstanceOf(ConfigException.class)
@@ -295,7 +295,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void saysThatAFileIsNoText(@TempDir Path directory) throws Exception {
+    void reportsInvalidUtf8(@TempDir Path directory) throws Exception {
         var file = Files.write(directory.resolve("balsa.toml"), new byte[] {(byte) 0xFF, 0});
 
         assertThatThrownBy(() -> ConfigReader.read(file, Overrides.none()))
@@ -303,7 +303,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void refusesAListOfPeersThatIsNone() {
+    void rejectsAMalformedPeerList() {
         assertThatThrownBy(() -> ConfigReader.withoutFile(Map.of("cluster.peers", "2:h:1")))
                 .hasMessageContaining("invalid peer \"2:h:1\": expected id=host:port");
     }

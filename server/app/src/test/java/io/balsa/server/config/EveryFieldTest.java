@@ -37,7 +37,7 @@ import java.util.Map;
 
 class EveryFieldTest {
     @Test
-    void readsHowAMemberTakesPartInTheProtocol() throws Exception {
+    void readsTheRaftSettings() throws Exception {
         var config =
                 parse(
                         """
@@ -78,14 +78,14 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsWhatIsCheckedAndRepaired() throws Exception {
+    void readsTheCheckAndRepairSettings() throws Exception {
         var raft = parse("[raft]\nrepair_data = false\ncheck_contracts = true").raft();
         assertThat(raft.repairsData()).isFalse();
         assertThat(raft.checksContracts()).isTrue();
     }
 
     @Test
-    void readsWhenSnapshotsAreTakenAndHowTheyTravel() throws Exception {
+    void readsTheSnapshotSettings() throws Exception {
         var config =
                 parse(
                         """
@@ -112,7 +112,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsWhatOnlyAnEngineOnDiskWillUseAndNotesThatItWasSet() throws Exception {
+    void readsAndReportsUnusedStorageSettings() throws Exception {
         var config =
                 parse(
                         """
@@ -136,7 +136,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void givesAStoreOnDiskMoreThanTheHeap() throws Exception {
+    void theOnDiskQuotaExceedsTheHeap() throws Exception {
         var config = parse("storage.engine = \"rocksdb\"\nstorage.enable_compression = false");
 
         assertThat(config.storage().engine()).isEqualTo(Engine.ROCKSDB);
@@ -145,7 +145,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsWhatMayPileUpInAMember() throws Exception {
+    void readsTheQueueLimits() throws Exception {
         var config =
                 parse(
                         """
@@ -175,7 +175,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsWhenBackupsAreMade() throws Exception {
+    void readsTheBackupSettings() throws Exception {
         var config =
                 parse(
                         """
@@ -191,7 +191,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void readsWhatIsLoggedAndMeasured() throws Exception {
+    void readsTheLoggingAndMetricsSettings() throws Exception {
         var config =
                 parse(
                         """
@@ -261,7 +261,7 @@ class EveryFieldTest {
                     cluster.join = true | cluster.join requires the initial members
                     storage.compression = 1 | unknown key storage.compression
                     """)
-    void saysWhatIsWrongAndWhere(String line, String message) {
+    void reportsWhatIsWrongAndWhere(String line, String message) {
         assertThatThrownBy(() -> parse("\n\n" + line))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("config.toml:3: " + message)
@@ -270,7 +270,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void takesTheIdOfAClusterOnlyInDigitsAndToJoinIt() {
+    void acceptsOnlyAHexClusterIdAndOnlyForJoining() {
         saysWhatIsWrongAndWhere(
                 "cluster.id = \"blue\"", "cluster.id must be 1 to 16 hexadecimal digits");
         saysWhatIsWrongAndWhere(
@@ -278,7 +278,7 @@ class EveryFieldTest {
     }
 
     @Test
-    void countsOnlyTheFirstMembersForOneThatJoins() throws Exception {
+    void countsOnlyTheInitialMembersForOneThatJoins() throws Exception {
         var text =
                 """
                 [cluster]

@@ -70,17 +70,17 @@ class OpenraftStoreConfigTest {
     }
 
     @Test
-    void aNodeIdOfZeroIsRefused() {
+    void aNodeIdOfZeroIsRejected() {
         assertThat(problem("node.node_id = 0")).isEqualTo("node_id must be greater than 0");
     }
 
     @Test
-    void anEmptyListenAddressIsRefused() {
+    void anEmptyListenAddressIsRejected() {
         assertThat(problem("node.listen_addr = \"\"")).isEqualTo("listen_addr cannot be empty");
     }
 
     @Test
-    void aHeartbeatLongerThanTheElectionTimeoutIsRefused() {
+    void aHeartbeatLongerThanTheElectionTimeoutIsRejected() {
         assertThat(
                         problem(
                                 "raft.heartbeat_interval_ms = 5000\n"
@@ -89,50 +89,50 @@ class OpenraftStoreConfigTest {
     }
 
     @Test
-    void aPortOfZeroIsRefusedOnlyWhileHttpIsOn() throws Exception {
+    void aPortOfZeroIsRejectedOnlyWhileHttpIsOn() throws Exception {
         assertThat(problem("http.port = 0"))
                 .isEqualTo("HTTP port cannot be 0 when HTTP is enabled");
         assertThat(parse("http.port = 0\nhttp.enabled = false").http().enabled()).isFalse();
     }
 
     @Test
-    void aPeerIdOfZeroIsRefused() {
+    void aPeerIdOfZeroIsRejected() {
         assertThat(problem(ONE_PEER.replace("node_id = 2", "node_id = 0")))
                 .isEqualTo("cluster.peers.node_id must be greater than 0");
     }
 
     @Test
-    void anEmptyPeerAddressIsRefused() {
+    void anEmptyPeerAddressIsRejected() {
         assertThat(problem(ONE_PEER.replace("127.0.0.1:50052", " ")))
                 .isEqualTo("cluster.peers.addr cannot be empty");
     }
 
     @Test
-    void aPeerWithTheOwnIdIsRefused() {
+    void aPeerWithTheOwnIdIsRejected() {
         assertThat(problem(ONE_PEER.replace("node_id = 2", "node_id = 1")))
                 .isEqualTo("cluster.peers must not include current node_id");
     }
 
     @Test
-    void aPeerWithTheOwnAddressIsRefused() {
+    void aPeerWithTheOwnAddressIsRejected() {
         assertThat(problem("node.listen_addr = \"127.0.0.1:50052\"\n" + ONE_PEER))
                 .isEqualTo("cluster.peers must not reuse current node listen_addr");
     }
 
     @Test
-    void twoPeersWithOneIdAreRefused() {
+    void twoPeersWithOneIdAreRejected() {
         assertThat(problem(TWO_PEERS.replace("node_id = 3", "node_id = 2")))
                 .isEqualTo("cluster.peers contains duplicate node_id: 2");
     }
 
     @Test
-    void twoPeersWithOneAddressAreRefused() {
+    void twoPeersWithOneAddressAreRejected() {
         assertThat(problem(TWO_PEERS.replace("50053", "50052")))
                 .isEqualTo("cluster.peers contains duplicate addr: 127.0.0.1:50052");
     }
 
     @Test
-    void theFirstMembersAreThePeersAndTheMemberItself() throws Exception {
+    void theInitialMembersAreThePeersAndTheMemberItself() throws Exception {
         var config = parse("cluster.bootstrap = true\n" + TWO_PEERS);
 
         assertThat(config.cluster().peers())
@@ -148,19 +148,19 @@ class OpenraftStoreConfigTest {
     }
 
     @Test
-    void fewerVotersThanExpectedAreRefused() {
+    void fewerVotersThanExpectedAreRejected() {
         assertThat(problem("cluster.bootstrap = true\ncluster.expected_voters = 3\n" + ONE_PEER))
                 .isEqualTo("cluster.expected_voters mismatch: expected=3, actual=2 (self + peers)");
     }
 
     @Test
-    void fewerVotersThanExpectedAreRefusedWithoutBootstrapToo() {
+    void fewerVotersThanExpectedAreRejectedWithoutBootstrapToo() {
         assertThat(problem("cluster.bootstrap = false\ncluster.expected_voters = 3\n" + ONE_PEER))
                 .isEqualTo("cluster.expected_voters mismatch: expected=3, actual=2 (self + peers)");
     }
 
     @Test
-    void noVotersExpectedAreRefused() {
+    void noVotersExpectedAreRejected() {
         assertThat(problem("cluster.expected_voters = 0"))
                 .isEqualTo("cluster.expected_voters must be greater than 0");
     }

@@ -62,13 +62,13 @@ class OverridesTest {
     }
 
     @Test
-    void takesAnEmptyVariableForNone() throws Exception {
+    void ignoresEmptyVariables() throws Exception {
         assertThat(id(FILE, Overrides.none().variables(Map.of("NODE_ID", ""))))
                 .isEqualTo("2 from c.toml:1");
     }
 
     @Test
-    void saysWhichOptionOrVariableIsWrong() {
+    void reportsWhichOptionOrVariableIsWrong() {
         var overrides =
                 Overrides.none()
                         .variables(Map.of("NODE_ID", "x", "LOG_LEVEL", "loud"))
@@ -84,7 +84,7 @@ class OverridesTest {
     }
 
     @Test
-    void suggestsWhatMayHaveBeenMeant() {
+    void suggestsSimilarNames() {
         var overrides =
                 Overrides.none()
                         .variables(Map.of("BALSA_NODE_ID", "1", "BALSA_RAFT_LEASE_READ", "true"))
@@ -101,7 +101,7 @@ class OverridesTest {
     }
 
     @Test
-    void leavesTheVariablesOfOthersAlone() throws Exception {
+    void ignoresUnrelatedVariables() throws Exception {
         var others =
                 Map.of(
                         "BALSA_JAVA_OPTS", "-Xmx1g",
@@ -114,7 +114,7 @@ class OverridesTest {
     }
 
     @Test
-    void letsThePortWinOverAnAddressThatIsToldFurtherAway() throws Exception {
+    void thePortOverridesAnAddressOfLowerPrecedence() throws Exception {
         var file = "http.listen_addr = \"10.0.0.1:2379\"";
         var port = Overrides.none().option("--http-port", "http.port", "8080");
         var read = ConfigReader.read("c.toml", file, port);

@@ -58,7 +58,7 @@ class SecurityTest {
     }
 
     @Test
-    void isInTheClearAndOpenUnlessTold() throws Exception {
+    void isPlaintextAndOpenByDefault() throws Exception {
         var security = ConfigReader.withoutFile(Map.of()).security();
 
         assertThat(security.clients()).isNull();
@@ -80,28 +80,28 @@ class SecurityTest {
                         + " tls.trusted_ca_file",
                 "tls.trusted_ca_file  | admin.client_cert_auth needs tls.cert_file",
             })
-    void missesWhatBelongsToTheRest(String key, String words) {
+    void reportsIncompleteTlsSettings(String key, String words) {
         settings.remove(key);
 
         expect(words);
     }
 
     @Test
-    void wantsASecretThatCannotBeGuessed() throws Exception {
+    void rejectsAWeakSecret() throws Exception {
         Files.writeString(directory.resolve("secret"), "balsa\n");
 
         expect("holds no shared secret: write 16 to 1024 visible characters into it");
     }
 
     @Test
-    void refusesAPeerCertificateOfAnotherAuthority() throws Exception {
+    void rejectsAPeerCertificateOfAnotherAuthority() throws Exception {
         TestAuthority.named("another").issue("peers").write(directory, "peers");
 
         expect("peer_tls.cert_file: other members would refuse");
     }
 
     @Test
-    void hasNoUseForAuthoritiesAlone() {
+    void rejectsACaWithoutACertificate() {
         settings.remove("peer_tls.cert_file");
         settings.remove("peer_tls.key_file");
 
@@ -109,7 +109,7 @@ class SecurityTest {
     }
 
     @Test
-    void looksIntoTheFilesAndTellsAllThatIsWrongAtOnce() throws Exception {
+    void validatesTheFilesAndReportsAllErrors() throws Exception {
         Files.delete(directory.resolve("clients-key.pem"));
         Files.writeString(directory.resolve("peers.pem"), "hello");
         Files.writeString(directory.resolve("token"), "secret");
@@ -125,7 +125,7 @@ class SecurityTest {
     }
 
     @Test
-    void tellsTheLineOfTheFile() {
+    void reportsTheLineOfTheFile() {
         var text =
                 """
                 [tls]

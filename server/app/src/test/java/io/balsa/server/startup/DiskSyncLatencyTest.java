@@ -26,7 +26,7 @@ class DiskSyncLatencyTest {
     private long now;
 
     @Test
-    void measuresWhatTheDiskTakesAndLeavesNothingBehind() throws Exception {
+    void measuresLatencyAndDeletesItsFile() throws Exception {
         var disk = disk(2 * MILLI);
 
         assertThat(DiskSyncLatency.of(disk, () -> now))
@@ -35,7 +35,7 @@ class DiskSyncLatencyTest {
     }
 
     @Test
-    void triesFewWritesOnASlowDisk() throws Exception {
+    void takesFewSamplesOnASlowDisk() throws Exception {
         assertThat(DiskSyncLatency.of(disk(300 * MILLI), () -> now))
                 .isEqualTo(new DiskSyncLatency(5, 300 * MILLI, 300 * MILLI));
         assertThat(DiskSyncLatency.of(disk(10 * MILLI), () -> now))
@@ -53,7 +53,7 @@ class DiskSyncLatencyTest {
     }
 
     @Test
-    void aFullDiskIsNoReasonNotToStart() throws Exception {
+    void aFullDiskDoesNotPreventStartup() throws Exception {
         var full = new SlowDisk(FileDisk.open(directory.resolve("disk")), MILLI);
         full.isFull = true;
         var preflight = new Preflight(ConfigReader.withoutFile(Map.of()), () -> now);
@@ -64,7 +64,7 @@ class DiskSyncLatencyTest {
     }
 
     @Test
-    void aDiskThatIsSlowerThanAnElectionIsAReasonNotToStart() throws Exception {
+    void aDiskSlowerThanTheElectionTimeoutPreventsStartup() throws Exception {
         var configured =
                 Map.of(
                         "raft.heartbeat_interval_ms", "1",
@@ -77,12 +77,12 @@ class DiskSyncLatencyTest {
     }
 
     @Test
-    void onePauseOfTheMachineIsNoReasonNotToStart() throws Exception {
-        var looks = new AtomicInteger();
+    void oneMachinePauseDoesNotPreventStartup() throws Exception {
+        var polls = new AtomicInteger();
         var preflight =
                 new Preflight(
                         ConfigReader.withoutFile(Map.of()),
-                        () -> looks.incrementAndGet() > 3 ? now + 5_000 * MILLI : now);
+                        () -> polls.incrementAndGet() > 3 ? now + 5_000 * MILLI : now);
 
         preflight.tryDisk(disk(MILLI));
 
@@ -90,7 +90,7 @@ class DiskSyncLatencyTest {
     }
 
     @Test
-    void isConcernedFromATenthOfTheElectionTimeoutOn() {
+    void warnsAboveATenthOfTheElectionTimeout() {
         var probe = new DiskSyncLatency(50, 20 * MILLI, 20 * MILLI);
 
         assertThat(probe.warning(200 * MILLI)).isNull();

@@ -20,7 +20,7 @@ class FileDescriptorsTest {
     }
 
     @Test
-    void nobodyGetsLessThanConfiguredWhereThereAreMany() {
+    void aHighLimitLeavesTheConfigurationUnchanged() {
         var many = new FileDescriptors(1 << 20, CLASSES);
 
         assertThat(many.clients(10_000)).isEqualTo(10_000);

@@ -86,8 +86,7 @@ class LogDirectoriesTest {
 
     @ParameterizedTest
     @EnumSource
-    void hasTheWantedOneIfACrashInterruptedTheChangeAfterTheCopy(LogKind wanted)
-            throws IOException {
+    void usesTheConfiguredKindAfterACrashFollowingTheCopy(LogKind wanted) throws IOException {
         create(LogKind.SEGMENTED);
         try (var directory = directory()) {
             var directories = open(directory);
@@ -104,7 +103,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void forgetsACopyThatIsNotComplete() throws IOException {
+    void discardsAnIncompleteCopy() throws IOException {
         create(LogKind.SEGMENTED);
         Files.createDirectories(directory.resolve("log-rocksdb.new/database"));
         try (var directory = directory()) {
@@ -117,7 +116,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void isWhatIsWantedInANewDirectory() throws IOException {
+    void usesTheConfiguredKindInANewDirectory() throws IOException {
         try (var directory = directory()) {
             assertThat(open(directory).present(LogKind.ROCKSDB)).isEqualTo(LogKind.ROCKSDB);
         }

@@ -16,7 +16,7 @@ class PeerListWarningsTest {
     private static final Membership TWO = membership(Map.of(1L, "127.0.0.1:2380", 2L, "h:2"));
 
     @Test
-    void hasNothingToSayOfAListThatIsRight() throws Exception {
+    void doesNotWarnAboutAMatchingList() throws Exception {
         assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:2"), TWO)).isNull();
         assertThat(membershipMismatch(Map.of(), TWO)).isNull();
         var joining = Map.of("cluster.peers", "2=h:2", "cluster.join", "true");
@@ -25,7 +25,7 @@ class PeerListWarningsTest {
     }
 
     @Test
-    void tellsWhatTheListSaysAndWhatTheLogSays() throws Exception {
+    void reportsTheConfiguredAndActualMembers() throws Exception {
         assertThat(membershipMismatch(Map.of("cluster.peers", "2=h:3"), TWO))
                 .isEqualTo(
                         "the configuration lists the members {1=127.0.0.1:2380,"
@@ -40,7 +40,7 @@ class PeerListWarningsTest {
 
     /// A joining member identifies its cluster by the initial members, which may have left since.
     @Test
-    void hasNothingToSayOfFirstMembersThatAreGoneToOneThatJoins() throws Exception {
+    void doesNotWarnAJoiningMemberAboutRemovedInitialMembers() throws Exception {
         var joining =
                 Map.of("cluster.peers", "2=h:2,3=h:3", "cluster.join", "true", "node.node_id", "4");
 
@@ -48,7 +48,7 @@ class PeerListWarningsTest {
     }
 
     @Test
-    void tellsAMemberThatHasMovedTheCommandThatHelps() throws Exception {
+    void suggestsTheMoveCommandToAMovedMember() throws Exception {
         var moved = ConfigReader.withoutFile(Map.of("node.listen_addr", "127.0.0.1:7"));
 
         assertThat(StartupWarnings.move(moved, TWO))

@@ -24,7 +24,7 @@ class PlaintextWarningsTest {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    void saysNothingOfWhatOnlyThisMachineReaches() throws Exception {
+    void doesNotWarnAboutLoopback() throws Exception {
         assertThat(warnings(Map.of())).isEmpty();
         assertThat(
                         warnings(
@@ -45,7 +45,7 @@ class PlaintextWarningsTest {
     }
 
     @Test
-    void warnsOfEachPortThatOthersReachInTheClear() throws Exception {
+    void warnsOfEachReachablePlaintextPort() throws Exception {
         assertThat(warnings(EVERYWHERE))
                 .satisfiesExactly(
                         clients ->
@@ -59,7 +59,7 @@ class PlaintextWarningsTest {
     }
 
     @Test
-    void isSatisfiedWithTls() throws Exception {
+    void doesNotWarnWithTls() throws Exception {
         var files = new TestCertificates(directory);
         var settings = new HashMap<>(EVERYWHERE);
         settings.putAll(files.settings("tls", "clients"));
@@ -69,7 +69,7 @@ class PlaintextWarningsTest {
     }
 
     @Test
-    void saysWhatASharedSecretDoesNotKeepOut() throws Exception {
+    void warnsThatASharedSecretDoesNotEncrypt() throws Exception {
         var settings = new HashMap<>(EVERYWHERE);
         var secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef");
         settings.put("cluster.secret_file", secret.toString());

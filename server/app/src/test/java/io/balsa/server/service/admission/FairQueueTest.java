@@ -50,7 +50,7 @@ class FairQueueTest {
     }
 
     @Test
-    void ownersTakeTurnsAndSoDoTheirConnections() {
+    void ownersAndTheirConnectionsAreServedRoundRobin() {
         var queue = queue(1, 1, 100);
         submit(queue, "a1 a1 a1 a1 a2 b1 b1 c1");
 
@@ -83,7 +83,7 @@ class FairQueueTest {
     }
 
     @Test
-    void theConnectionThatFillsTheQueueIsRefused() {
+    void theConnectionThatFillsTheQueueIsRejected() {
         var requests = submit(queue(1, 1, 2), "a1 a1 a1 a2");
 
         assertThat(requests.get(2)).isCompletedExceptionally();

@@ -22,7 +22,7 @@ class PacerTest {
     }
 
     @Test
-    void aRefusedUseCostsNothing() {
+    void aRejectedUseCostsNothing() {
         assertThat(pacer.tryCharge("a", 60, 0)).isTrue();
         assertThat(pacer.tryCharge("a", 60, 0)).isFalse();
         assertThat(pacer.tryCharge("a", 60, 20)).isTrue();

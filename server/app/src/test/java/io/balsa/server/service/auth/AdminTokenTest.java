@@ -29,7 +29,7 @@ class AdminTokenTest {
     }
 
     @Test
-    void countsANewOneOnceItStaysTheSame() throws Exception {
+    void reloadsATokenOnceItIsStable() throws Exception {
         try (var token = AdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, SECOND);
             token.poll();
@@ -40,7 +40,7 @@ class AdminTokenTest {
     }
 
     @Test
-    void keepsTheOldOneWhenTheFileIsGoneOrHoldsNone() throws Exception {
+    void keepsTheOldTokenIfTheFileIsMissingOrInvalid() throws Exception {
         try (var token = AdminToken.unwatched(new TokenFile(file))) {
             Files.writeString(file, "");
             token.poll();
@@ -60,7 +60,7 @@ class AdminTokenTest {
     }
 
     @Test
-    void isLookedAtByItself() throws Exception {
+    void pollsTheFileAutomatically() throws Exception {
         try (var token = AdminToken.open(new TokenFile(file), Duration.ofMillis(5))) {
             Files.writeString(file, SECOND);
 
@@ -69,7 +69,7 @@ class AdminTokenTest {
     }
 
     @Test
-    void saysWhatIsWrongWithTheFile() throws Exception {
+    void reportsWhatIsWrongWithTheFile() throws Exception {
         Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe});
         expect("does not contain a valid token: it must have 16 to 1024");
         Files.delete(file);

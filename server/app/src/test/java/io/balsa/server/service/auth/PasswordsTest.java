@@ -27,7 +27,7 @@ class PasswordsTest {
     }
 
     @Test
-    void knowsItsOwnHashesAndThoseOfEtcd() {
+    void verifiesItsOwnHashesAndThoseOfEtcd() {
         var hash = passwords.hash(here, "secret").join();
         var others = "$2a$10$KBCwKxOzLha2MUDgW0PjXe5iC0KgerkTIWLGUoONajjj98vdFiyt2";
 
@@ -43,7 +43,7 @@ class PasswordsTest {
 
     /// etcd's Go client logs in again for every watch and every keep-alive stream.
     @Test
-    void whoHasLoggedInBeforeDoesNotWaitForThoseWhoGuessForOtherUsers() {
+    void aCachedLoginDoesNotQueueBehindAttacksOnOtherUsers() {
         var ofAnn = loggedIn("ann", "word");
         var ofRoot = loggedIn("root", "secret");
 

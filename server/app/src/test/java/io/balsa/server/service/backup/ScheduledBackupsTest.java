@@ -40,7 +40,7 @@ class ScheduledBackupsTest {
     @TempDir private Path directory;
 
     @Test
-    void savesTheStoreAgainAndAgainAndKeepsTheNewest() throws Exception {
+    void backsUpPeriodicallyAndKeepsTheNewest() throws Exception {
         var other = Files.createFile(directory.resolve("member-1-notes.db"));
         var server =
                 members.alone(

@@ -23,7 +23,7 @@ class AutomaticCompactionTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void theLeaderKeepsAsManyRevisionsAsItIsTold() {
+    void theLeaderRetainsTheConfiguredRevisions() {
         var policy = new CompactionPolicy(new Retention(EVER, 100, EVER));
 
         assertThat(policy.target(new KeyStats(111, -1, 0), 0, true)).isZero();
@@ -33,7 +33,7 @@ class AutomaticCompactionTest {
     }
 
     @Test
-    void theLeaderKeepsRevisionsAsLongAsItIsTold() {
+    void theLeaderRetainsRevisionsForTheConfiguredTime() {
         var policy = new CompactionPolicy(new Retention(100, EVER, EVER));
         var compactedAt = 0L;
         for (var now = 0L; now < 1_000; now++) {
@@ -47,7 +47,7 @@ class AutomaticCompactionTest {
     }
 
     @Test
-    void anyMemberGivesUpTheOlderHalfForMemory() {
+    void anyMemberCompactsTheOlderHalfUnderMemoryPressure() {
         var policy = new CompactionPolicy(new Retention(EVER, EVER, 1_000));
 
         assertThat(policy.target(new KeyStats(101, -1, 1_000), 0, false)).isZero();
@@ -57,7 +57,7 @@ class AutomaticCompactionTest {
     }
 
     @Test
-    void aMemberCompactsItsStoreByItself() throws Exception {
+    void aMemberCompactsAutomatically() throws Exception {
         var server = members.alone(Map.of("history.retention_revisions", "10"));
         var kv = KVGrpc.newBlockingStub(members.channel(server));
         var put = PutRequest.newBuilder().setKey(copyFromUtf8("k")).build();

@@ -80,7 +80,7 @@ class AuditLogTest {
     }
 
     @Test
-    void saysWhoChangedWhatOverEveryProtocol() throws Exception {
+    void reportsWhoChangedWhatOverEveryProtocol() throws Exception {
         var server = members.alone();
 
         put(server, members, "grpc");
@@ -185,7 +185,7 @@ class AuditLogTest {
     }
 
     @Test
-    void saysWhatWasRefusedAndWhoLoggedIn() throws Exception {
+    void reportsWhatWasRejectedAndWhoLoggedIn() throws Exception {
         var server = members.alone();
         var auth = AuthGrpc.newBlockingStub(members.channel(server));
         var root = AuthUserAddRequest.newBuilder().setName("root").setPassword("hidden").build();

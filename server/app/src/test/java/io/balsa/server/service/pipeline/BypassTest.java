@@ -113,7 +113,7 @@ class BypassTest {
     }
 
     @Test
-    void rotatingTheKeyEndsAllTokens() throws Exception {
+    void rotatingTheKeyInvalidatesAllTokens() throws Exception {
         var server = members.alone();
         var accounts = new Accounts(http, server).enable();
         var before = accounts.token("root");
@@ -204,7 +204,7 @@ class BypassTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anOpenStreamIsWorthNothingOnceItsUserHasChanged(boolean isReplaced) throws Exception {
+    void anOpenStreamLosesAccessOnceItsUserHasChanged(boolean isReplaced) throws Exception {
         var server = members.alone();
         var accounts = new Accounts(http, server).enable();
         var root = accounts.token("root");
@@ -331,7 +331,7 @@ class BypassTest {
     }
 
     @Test
-    void aNameThatIsNotUnicodeIsRefused() throws Exception {
+    void aNameThatIsNotUnicodeIsRejected() throws Exception {
         var server = members.alone();
 
         assertThat(http.post(server, "/v3/auth/role/add", "{'name':'a\\ud800'}"))

@@ -75,7 +75,7 @@ class EveryEndpointTest {
             List.of("balsa.v1.AdminService/RotateTokenKey", "etcdserverpb.Auth/AuthDisable");
 
     /// An empty member rejects these because a cluster exists, which reveals nothing.
-    private static final Set<String> FOUNDING =
+    private static final Set<String> BOOTSTRAPPING =
             names("balsa.v1.AdminService/Init, POST /init, POST /admin/init");
 
     private static final String SECRET = "secret";
@@ -194,7 +194,7 @@ class EveryEndpointTest {
                                         PUBLIC.contains(attempt.endpoint)
                                                 ? outcome != Outcome.DENIED
                                                 : outcome != Outcome.PASSED
-                                                        || FOUNDING.contains(attempt.endpoint)
+                                                        || BOOTSTRAPPING.contains(attempt.endpoint)
                                                         || attempt.endpoint.equals(
                                                                 "GET /admin/metrics")))
                 .isEmpty();
@@ -237,11 +237,11 @@ class EveryEndpointTest {
 
     @Test
     void atAJoiningMember() throws Exception {
-        var founder = members.alone();
-        var tokens = prepare(founder);
+        var bootstrapper = members.alone();
+        var tokens = prepare(bootstrapper);
         var address = "127.0.0.1:" + FreePorts.choose(1).getFirst();
 
-        admitsNobody(members.start(members.joining(2, address, List.of(founder))), tokens);
+        admitsNobody(members.start(members.joining(2, address, List.of(bootstrapper))), tokens);
     }
 
     /// One other member is left, so there is no leader that could tell it anything.

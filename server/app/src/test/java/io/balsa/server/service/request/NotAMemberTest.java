@@ -33,13 +33,13 @@ class NotAMemberTest {
             new RequestFailure(FailureCategory.TIMED_OUT, "late", Outcome.UNKNOWN);
 
     @Test
-    void aStrangerSaysHowItComesIntoAGroup() {
+    void aNonMemberExplainsHowToJoinACluster() {
         assertThat(NotAMember.explain(noLeader, MembershipStatus.NOT_A_MEMBER))
                 .hasMessageContaining("is not part of a cluster yet: bootstrap one");
     }
 
     @Test
-    void aRemovedMemberSendsItsClientsToTheOthersAndStillSaysWhatMayHaveHappened() {
+    void aRemovedMemberRedirectsClientsAndKeepsTheOutcome() {
         var explained = NotAMember.explain(timedOut, MembershipStatus.REMOVED);
 
         assertThat(explained).hasMessageContaining("was removed from its cluster: use another");
@@ -49,7 +49,7 @@ class NotAMemberTest {
 
     @ParameterizedTest
     @EnumSource(names = {"VOTER", "LEARNER"})
-    void thoseWhoBelongToAGroupSayWhatTheySaid(MembershipStatus membershipStatus) {
+    void membersKeepTheOriginalMessage(MembershipStatus membershipStatus) {
         assertThat(NotAMember.explain(timedOut, membershipStatus)).isSameAs(timedOut);
     }
 
@@ -64,19 +64,19 @@ class NotAMemberTest {
     }
 
     @Test
-    void aStrangerThatHearsALeaderOrKnowsAGroupIsOnItsWayIntoOne() {
-        var group = Membership.ofVoters(new TreeMap<>(Map.of(ONE, "a:1")));
+    void aNonMemberThatKnowsALeaderOrMembershipIsJoining() {
+        var cluster = Membership.ofVoters(new TreeMap<>(Map.of(ONE, "a:1")));
 
         assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, Membership.NONE))
                 .contains("is not part of a cluster yet");
         assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, ONE, Membership.NONE)).isNull();
-        assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, group)).isNull();
-        assertThat(rejectionReason(MembershipStatus.LEARNER, null, group)).isNull();
-        assertThat(rejectionReason(MembershipStatus.VOTER, null, group)).isNull();
+        assertThat(rejectionReason(MembershipStatus.NOT_A_MEMBER, null, cluster)).isNull();
+        assertThat(rejectionReason(MembershipStatus.LEARNER, null, cluster)).isNull();
+        assertThat(rejectionReason(MembershipStatus.VOTER, null, cluster)).isNull();
     }
 
     @Test
-    void aRemovedMemberServesOnOnlyWhileItLeads() {
+    void aRemovedMemberServesOnlyWhileItLeads() {
         assertThat(rejectionReason(MembershipStatus.REMOVED, ONE, Membership.NONE))
                 .contains("was removed");
         assertThat(

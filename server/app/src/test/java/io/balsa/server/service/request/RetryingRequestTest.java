@@ -49,14 +49,14 @@ class RetryingRequestTest {
     }
 
     @Test
-    void triesAgainWhatCertainlyDidNotHappen() throws Exception {
+    void retriesWhatCertainlyWasNotApplied() throws Exception {
         var response = request(Kind.WRITE, noLeader, superseded, noLeader);
 
         assertThat(response.get(60, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
     @Test
-    void neverTriesAWriteAgainThatMayHaveHappened() {
+    void neverRetriesAWriteThatMayHaveBeenApplied() {
         var failure = failure(request(Kind.WRITE, noLeader, unknown));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.LEADER_LOST);
@@ -64,13 +64,13 @@ class RetryingRequestTest {
     }
 
     @Test
-    void triesAgainWhatTheStoreRecognises() throws Exception {
+    void retriesDeduplicatedWrites() throws Exception {
         assertThat(request(Kind.DEDUPLICATED_WRITE, unknown, unknown).get(60, TimeUnit.SECONDS))
                 .isEqualTo("done");
     }
 
     @Test
-    void remembersThatAnEarlierTryMayHaveHappened() {
+    void remembersThatAnEarlierAttemptMayHaveBeenApplied() {
         var failure = failure(request(Kind.DEDUPLICATED_WRITE, unknown, overloaded));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
@@ -80,12 +80,12 @@ class RetryingRequestTest {
     /// Its client would send the write again, in a new session or with a new token.
     @ParameterizedTest
     @EnumSource(names = {"SESSION_UNKNOWN", "INVALID_AUTH_TOKEN"})
-    void aRefusedRetryDoesNotSayThatTheEarlierTryWasRefused(Problem problem) {
-        var tries = new ArrayDeque<>(List.of(failed(unknown), completedFuture("refused")));
+    void aRejectedRetryLeavesTheEarlierOutcomeUnknown(Problem problem) {
+        var attempts = new ArrayDeque<>(List.of(failed(unknown), completedFuture("refused")));
         var request =
                 new RetryingRequest<String, String>(
                         patient,
-                        tries::remove,
+                        attempts::remove,
                         (_, response) -> response.completeExceptionally(RequestFailure.of(problem)),
                         Kind.DEDUPLICATED_WRITE,
                         UnaryOperator.identity());
@@ -94,7 +94,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void doesNotInsistWhenThereIsTooMuchToDo() {
+    void doesNotRetryWhenOverloaded() {
         var failure = failure(request(Kind.READ, overloaded));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
@@ -103,7 +103,7 @@ class RetryingRequestTest {
 
     /// The member itself reports this: it knows that no cluster would respond.
     @Test
-    void endsAtOnceWhenAnotherTryIsOfNoUse() {
+    void failsImmediatelyOnAPermanentError() {
         var rejection =
                 new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
 
@@ -113,7 +113,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void remembersWhatMayHaveHappenedWhenAnotherTryIsOfNoUse() {
+    void keepsAnUnknownOutcomeAfterAPermanentError() {
         var rejection =
                 new RequestFailure(FailureCategory.NO_LEADER, "outside", Outcome.NOT_APPLIED);
         Queue<Exception> left = new ArrayDeque<>(List.of(unknown, rejection));
@@ -129,7 +129,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void givesUpWithWhatWentWrongLast() {
+    void timesOutWithTheLastFailure() {
         var failure = failure(startBriefly(Kind.WRITE, () -> failed(noLeader)));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
@@ -138,17 +138,17 @@ class RetryingRequestTest {
 
     /// Without a leader an attempt is brief, but the deadline may pass during it.
     @Test
-    void awaitsTheRefusalOfATryThatHasJustBegun() {
-        var tries = new ArrayDeque<>(List.of(failed(noLeader)));
+    void awaitsTheRejectionOfAnAttemptThatHasJustStarted() {
+        var attempts = new ArrayDeque<>(List.of(failed(noLeader)));
         var self = new CompletableFuture<RetryingRequest<String, String>>();
         self.complete(
                 new RetryingRequest<>(
                         patient,
                         () -> {
-                            if (tries.isEmpty()) {
+                            if (attempts.isEmpty()) {
                                 self.join().expire();
                             }
-                            return requireNonNullElse(tries.poll(), failed(noLeader));
+                            return requireNonNullElse(attempts.poll(), failed(noLeader));
                         },
                         (result, response) -> response.complete(result),
                         Kind.WRITE,
@@ -161,21 +161,21 @@ class RetryingRequestTest {
     }
 
     @Test
-    void doesNotKnowWhatBecameOfALaterTryThatHangs() {
-        var tries = new ArrayDeque<>(List.of(failed(noLeader), new CompletableFuture<String>()));
+    void aHungRetryHasAnUnknownOutcome() {
+        var attempts = new ArrayDeque<>(List.of(failed(noLeader), new CompletableFuture<String>()));
 
         var failure =
                 failure(
                         start(
                                 new RequestDeadlines(clock, 5 * SHORT_NANOS),
                                 Kind.WRITE,
-                                tries::remove));
+                                attempts::remove));
 
-        assertThat(failure.mayHaveHappened()).isEqualTo(tries.isEmpty());
+        assertThat(failure.mayHaveHappened()).isEqualTo(attempts.isEmpty());
     }
 
     @Test
-    void doesNotKnowWhatBecameOfAWriteThatIsStillUnderWay() {
+    void aWriteInFlightHasAnUnknownOutcome() {
         var write = failure(startBriefly(Kind.WRITE, CompletableFuture::new));
         assertThat(write.category()).isEqualTo(FailureCategory.TIMED_OUT);
         assertThat(write.mayHaveHappened()).isTrue();
@@ -185,7 +185,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void triesAChangeAgainWhileAnotherIsUnderWay() throws Exception {
+    void retriesAChangeWhileAnotherIsInProgress() throws Exception {
         var inFlight =
                 new RaftException.ChangeRejected(
                         new ChangeRejection.InProgress(EntryId.NONE), "wait");
@@ -197,7 +197,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void neverTriesAChangeAgainThatTheGroupDoesNotWant() {
+    void neverRetriesAPermanentlyRejectedChange() {
         var unwanted =
                 new RaftException.ChangeRejected(new ChangeRejection.EmptyMembership(), "no");
 
@@ -208,7 +208,7 @@ class RetryingRequestTest {
 
     /// A learner may take long to catch up.
     @Test
-    void letsAChangeLastLongerThanItWouldBeTriedAgain() throws Exception {
+    void letsAChangeOutlastTheRequestTimeout() throws Exception {
         var late = new CompletableFuture<String>();
         var response = startBriefly(Kind.MEMBERSHIP_CHANGE, () -> late);
         var write = startBriefly(Kind.WRITE, CompletableFuture::new);
@@ -221,7 +221,7 @@ class RetryingRequestTest {
 
     /// Its timeout no longer applies once the cluster has responded.
     @Test
-    void failsWhenItsAnswerCannotBeCreated() {
+    void failsWhenItsResponseCannotBeCreated() {
         var full = new IllegalStateException("no thread is left");
         var request =
                 new RetryingRequest<String, String>(
@@ -240,9 +240,9 @@ class RetryingRequestTest {
                 .isSameAs(full);
     }
 
-    /// A request that fails with each of `setbacks` in turn, and then succeeds.
-    private CompletableFuture<String> request(Kind kind, RaftException... setbacks) {
-        Queue<RaftException> left = new ArrayDeque<>(List.of(setbacks));
+    /// A request that fails with each of `failures` in turn, and then succeeds.
+    private CompletableFuture<String> request(Kind kind, RaftException... failures) {
+        Queue<RaftException> left = new ArrayDeque<>(List.of(failures));
         return start(
                 kind,
                 () -> {

@@ -35,7 +35,7 @@ class EventBatchTest {
     }
 
     @Test
-    void aWatchGetsNothingThatItLeavesOut() {
+    void aWatchGetsNoFilteredEvents() {
         assertThat(batch.select(5, Filter.PUTS)).isNull();
         assertThat(batch.select(5, Filter.DELETES)).isNotNull();
     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 final class LoggedChanges {
     private final KeyChangeLog log = new KeyChangeLog(1, 1);
     private final List<RevisionChanges> all = new ArrayList<>();
-    private final TreeMap<Bytes, KeyValue> pairs = new TreeMap<>();
+    private final TreeMap<Bytes, KeyValue> keyValues = new TreeMap<>();
 
     KeyChangeLog log() {
         return log;
@@ -34,14 +34,14 @@ final class LoggedChanges {
 
     void put(String text) {
         var key = Bytes.of(text);
-        var old = pairs.get(key);
+        var old = keyValues.get(key);
         var revision = log.lastRevision() + 1;
         var value = Bytes.of("at " + revision);
         var keyValue =
                 old == null
                         ? keyValue(key, value, revision, revision, 1)
                         : keyValue(key, value, old.createRevision(), revision, old.version() + 1);
-        pairs.put(key, keyValue);
+        keyValues.put(key, keyValue);
         append(revision, List.of(new KeyChange(keyValue, old)));
     }
 
@@ -53,9 +53,11 @@ final class LoggedChanges {
     void delete(KeyRange range) {
         var revision = log.lastRevision() + 1;
         var deleted =
-                pairs.values().stream().filter(keyValue -> range.contains(keyValue.key())).toList();
+                keyValues.values().stream()
+                        .filter(keyValue -> range.contains(keyValue.key()))
+                        .toList();
         if (!deleted.isEmpty()) {
-            deleted.forEach(keyValue -> pairs.remove(keyValue.key()));
+            deleted.forEach(keyValue -> keyValues.remove(keyValue.key()));
             append(revision, deleted.stream().map(old -> deletion(old, revision)).toList());
         }
     }

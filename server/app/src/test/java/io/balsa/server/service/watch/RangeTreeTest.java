@@ -19,7 +19,7 @@ class RangeTreeTest {
 
     /// Many ranges begin at the same key, many are inside each other, and some have no end.
     @Test
-    void findsThoseWhoseRangeHasTheKey() {
+    void findsTheRangesThatContainAKey() {
         for (var i = 0; i < 20_000; i++) {
             if (random.nextInt(all.size() + 1) < 300) {
                 var keys = range();

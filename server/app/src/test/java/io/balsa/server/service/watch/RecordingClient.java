@@ -15,7 +15,7 @@ final class RecordingClient implements WatchClient {
     private final Map<Long, List<KeyChange>> shown = new HashMap<>();
 
     /// How many more responses with events it accepts.
-    int room = Integer.MAX_VALUE;
+    int capacity = Integer.MAX_VALUE;
 
     int responses;
     int requestsDone;
@@ -27,7 +27,7 @@ final class RecordingClient implements WatchClient {
 
     @Override
     public boolean isReady() {
-        return room > 0;
+        return capacity > 0;
     }
 
     @Override
@@ -42,7 +42,7 @@ final class RecordingClient implements WatchClient {
 
     @Override
     public void onEvents(Watcher watcher, EventBatch events, long revision) {
-        room--;
+        capacity--;
         responses++;
         var all = shown.computeIfAbsent(watcher.id(), _ -> new ArrayList<>());
         events.events().forEach(event -> all.add(event.change()));

@@ -45,7 +45,7 @@ class WatchFairnessTest {
         }
         create(i -> WatchOptions.of(new KeyRange(Bytes.of("a" + i), Bytes.of("l")), 0));
         now += 1_000_000_000; // It pays for those requests, or the deletion would wait for that.
-        hostile.room = 2_000;
+        hostile.capacity = 2_000;
         changes.delete(KeyRange.prefix(Bytes.of("k")));
 
         assertHonestIsServedPromptly();

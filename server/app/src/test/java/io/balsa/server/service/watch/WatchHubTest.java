@@ -53,7 +53,7 @@ class WatchHubTest {
 
     /// A removed member may run for days while clients keep retrying it.
     @Test
-    void keepsNothingOfClientsThatComeAfterItsEnd() {
+    void retainsNothingForClientsThatArriveAfterClose() {
         hub.close();
 
         var somebody = openForSomebody();
@@ -65,7 +65,7 @@ class WatchHubTest {
     }
 
     @Test
-    void showsWhatHappensAfterNow() {
+    void sendsNewChanges() {
         changes.put("a");
         stream.create(watch("a", 0), 0);
         settle();
@@ -82,7 +82,7 @@ class WatchHubTest {
     }
 
     @Test
-    void showsTheChangesSinceARevisionFirst() {
+    void replaysFromAStartRevision() {
         changes.put("a", 5_000);
         stream.create(watch("a", 3), 0);
         settle();
@@ -104,7 +104,7 @@ class WatchHubTest {
     }
 
     @Test
-    void endsAWatchThatWouldHaveToShowTooMuchAtOnce() {
+    void cancelsAWatchWhoseRevisionExceedsTheResponseLimit() {
         for (var i = 0; i < 200; i++) {
             changes.put("a" + i);
         }
@@ -121,7 +121,7 @@ class WatchHubTest {
     }
 
     @Test
-    void showsNothingBeforeARevisionOfTheFuture() {
+    void sendsNothingBeforeAFutureStartRevision() {
         stream.create(watch("a", 4), 0);
         changes.put("a", 2);
         settle();
@@ -132,7 +132,7 @@ class WatchHubTest {
     }
 
     @Test
-    void leavesOutWhatTheClientDoesNotWant() {
+    void omitsFilteredEvents() {
         var all = KeyRange.ALL;
         stream.create(new WatchOptions(all, 0, Filter.PUTS, false, false, false), 1);
         stream.create(new WatchOptions(all, 0, Filter.DELETES, false, false, false), 2);
@@ -148,10 +148,10 @@ class WatchHubTest {
     }
 
     @Test
-    void keepsNothingForAClientThatDoesNotReadAndGoesOnWhereItStopped() {
+    void buffersNothingForASlowClientAndResumesWhereItPaused() {
         stream.create(watch("a", 0), 0);
         settle();
-        client.room = 1;
+        client.capacity = 1;
         changes.put("a");
         settle();
         changes.put("a", 10);
@@ -159,7 +159,7 @@ class WatchHubTest {
         assertThat(revisions(0)).containsExactly(2L);
         assertThat(hub.statistics().behind()).isEqualTo(1);
 
-        client.room = 100;
+        client.capacity = 100;
         stream.resume();
         settle();
         changes.put("a");
@@ -170,7 +170,7 @@ class WatchHubTest {
     }
 
     @Test
-    void endsAWatchWhoseNextChangesAreCompacted() {
+    void cancelsAWatchWhoseNextChangesAreCompacted() {
         changes.put("a", 9);
         log.compact(5);
         stream.create(watch("a", 4), 0);
@@ -186,14 +186,14 @@ class WatchHubTest {
     }
 
     @Test
-    void endsTheWatchOfASlowClientWhenACompactionOvertakesIt() {
+    void cancelsASlowWatchThatACompactionOvertakes() {
         stream.create(watch("a", 0), 0);
         settle();
-        client.room = 0;
+        client.capacity = 0;
         changes.put("a", 5);
         settle();
         log.compact(4);
-        client.room = 1;
+        client.capacity = 1;
         stream.resume();
         settle();
 
@@ -202,7 +202,7 @@ class WatchHubTest {
     }
 
     @Test
-    void goesOnInASnapshotThatKnowsTheChanges() {
+    void continuesAfterASnapshotThatHasTheChanges() {
         stream.create(watch("a", 2), 0);
         changes.put("a", 3);
         settle();
@@ -215,7 +215,7 @@ class WatchHubTest {
     }
 
     @Test
-    void endsWatchesThatASnapshotTakesTheNextChangesFrom() {
+    void cancelsWatchesWhoseChangesASnapshotLacks() {
         stream.create(watch("a", 0), 0);
         stream.create(watch("a", 8), 0);
         settle();
@@ -232,23 +232,23 @@ class WatchHubTest {
     }
 
     @Test
-    void tellsProgressOnceAllWatchesHaveComeThatFar() {
+    void reportsProgressOnceAllWatchesHaveCaughtUp() {
         changes.put("a", 5);
-        client.room = 0;
+        client.capacity = 0;
         stream.create(watch("a", 2), 0);
         stream.create(watch("b", 0), 0);
         stream.requestProgress();
         settle();
         assertThat(client.configured).containsExactly("0 created at 6", "1 created at 6");
 
-        client.room = 1;
+        client.capacity = 1;
         stream.resume();
         settle();
         assertThat(client.configured).endsWith("-1 progressed to 6").hasSize(3);
     }
 
     @Test
-    void numbersWatchesAndRefusesWhatCannotBe() {
+    void assignsIdsAndRejectsInvalidWatches() {
         stream.create(watch("a", 0), 1);
         stream.create(watch("a", 0), 0);
         stream.create(watch("a", 0), 0);
@@ -270,7 +270,7 @@ class WatchHubTest {
     }
 
     @Test
-    void refusesInOrderWithOtherRequests() {
+    void rejectsInOrderWithOtherRequests() {
         stream.create(watch("a", 0), 0);
         stream.reject("no");
         stream.cancel(0);
@@ -423,9 +423,9 @@ class WatchHubTest {
             for (var i = 0; i < 600; i++) {
                 switch (random.nextInt(12)) {
                     case 0 -> create();
-                    case 1 -> client.room = random.nextInt(20);
+                    case 1 -> client.capacity = random.nextInt(20);
                     case 2 -> {
-                        client.room = 100;
+                        client.capacity = 100;
                         streams.forEach(WatchStream::resume);
                     }
                     case 3 -> changes.put(key(), random.nextInt(80));
@@ -434,7 +434,7 @@ class WatchHubTest {
                     default -> changes.put(key());
                 }
             }
-            client.room = Integer.MAX_VALUE;
+            client.capacity = Integer.MAX_VALUE;
             streams.forEach(WatchStream::resume);
             changes.put("0", 50); // So that every watch has begun.
             streams.forEach(WatchStream::requestProgress);

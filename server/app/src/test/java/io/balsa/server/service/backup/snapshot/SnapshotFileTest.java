@@ -85,7 +85,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void isTheSameWhenThePairsAreSortedOnDisk() throws Exception {
+    void isIdenticalWhenSortedOnDisk() throws Exception {
         write(300);
         for (var i = 0; i < KEYS; i++) {
             apply(CommandFormat.encode(new Put(key(random.nextInt(KEYS)), key(i), 0L, false)));
@@ -114,7 +114,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void tellsHowFarEachPassIs() throws Exception {
+    void reportsTheProgressOfEachPass() throws Exception {
         write(1_000);
         var parts = new TreeMap<String, List<Double>>();
         Progress progress =
@@ -163,7 +163,7 @@ class SnapshotFileTest {
 
     /// Otherwise a restored cluster would be open to anyone.
     @Test
-    void hasTheUsersAndAsksForPermissionsAgain() throws Exception {
+    void restoresUsersWithAuthenticationEnabled() throws Exception {
         apply(new ChangeAuth(new AddUser("root", "some hash")));
         apply(new ChangeAuth(new AddUser("cert", "")));
         apply(new ChangeAuth(new GrantRole("root", "root")));
@@ -222,7 +222,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void isRefusedWithAnyFlippedBit() throws Exception {
+    void isRejectedWithAnyFlippedBit() throws Exception {
         write(20);
         var file = save();
         var bytes = Files.readAllBytes(file);
@@ -241,7 +241,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void isRefusedWithAnyOtherLength() throws Exception {
+    void isRejectedWithAnyOtherLength() throws Exception {
         write(5);
         var file = save();
         var bytes = Files.readAllBytes(file);
@@ -265,7 +265,7 @@ class SnapshotFileTest {
 
     /// A copied database has no checksum, so anything may be in it.
     @Test
-    void aDatabaseWithNonsenseEndsWithAnErrorAtWorst() throws Exception {
+    void aCorruptDatabaseCausesAnErrorAtWorst() throws Exception {
         write(200);
         apply(new Command.Compact(50));
         var file = save();
@@ -294,7 +294,7 @@ class SnapshotFileTest {
 
     /// Otherwise a small file could name the same bytes thousands of times.
     @Test
-    void refusesEntriesThatOverlap() throws Exception {
+    void rejectsEntriesThatOverlap() throws Exception {
         var file = save();
         var bytes = Files.readAllBytes(file);
         var database = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
@@ -307,7 +307,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void refusesWhatIsSomethingElse() throws Exception {
+    void rejectsOtherFiles() throws Exception {
         var file = directory.resolve("text");
         Files.writeString(file, "not an etcd or Balsa snapshot".repeat(1_000));
 

@@ -36,7 +36,7 @@ class SnapshotRangesTest {
     }
 
     @Test
-    void refusesRevisionsAndVersionsOutOfRange() {
+    void rejectsRevisionsAndVersionsOutOfRange() {
         expect("a revision is 9223372036854775807", put(Long.MAX_VALUE, 2, 1));
         expect("a revision is -1", put(-1, 2, 1));
         expect("revision 1 is out of order", put(1, 1, 1));
@@ -52,7 +52,7 @@ class SnapshotRangesTest {
     }
 
     @Test
-    void refusesLeasesOutOfRange() throws IOException {
+    void rejectsLeasesOutOfRange() throws IOException {
         expect("the TTL of a lease is -1", lease(1, -1));
         expect("the TTL of a lease is", lease(1, Long.MAX_VALUE));
         expect("a lease has no ID", lease(0, 5));
@@ -60,7 +60,7 @@ class SnapshotRangesTest {
     }
 
     @Test
-    void refusesUsersAndRolesThatWouldBeRestoredAsOthers() {
+    void rejectsUsersAndRolesThatWouldBeRestoredAsOthers() {
         var invalid = new byte[] {(byte) 0xff};
         var role = Role.newBuilder().setName(ByteString.copyFrom(invalid)).build().toByteArray();
         expect("not valid UTF-8", Row.of(UserRows.ROLES, invalid, role));
@@ -71,7 +71,7 @@ class SnapshotRangesTest {
     }
 
     @Test
-    void refusesAuthSettingsOutOfRange() {
+    void rejectsAuthSettingsOutOfRange() {
         var enabled = Row.of(UserRows.SETTINGS, bytes("authEnabled"), new byte[] {1});
         expect("without a user root", enabled);
         expect("without a user root", enabled, user(bytes("root")));

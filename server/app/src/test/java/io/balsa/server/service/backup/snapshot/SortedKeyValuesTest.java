@@ -25,29 +25,29 @@ class SortedKeyValuesTest {
     @TempDir private Path directory;
 
     /// Many have the same key, and some values are larger than a buffer.
-    private static List<KeyValue> pairs() {
+    private static List<KeyValue> keyValues() {
         var random = new SplittableRandom(1);
-        var pairs = new ArrayList<KeyValue>();
+        var keyValues = new ArrayList<KeyValue>();
         for (var i = 0; i < 200; i++) {
             var value = new byte[random.nextInt(i % 20 == 0 ? 100_000 : 10)];
             random.nextBytes(value);
             var key = Bytes.of("key " + random.nextInt(50));
-            pairs.add(new KeyValue(key, Bytes.owning(value), i, i + 1L, i + 2L, i + 3L, i + 4));
+            keyValues.add(new KeyValue(key, Bytes.owning(value), i, i + 1L, i + 2L, i + 3L, i + 4));
         }
-        return pairs;
+        return keyValues;
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2_000, 200_000, Long.MAX_VALUE})
-    void keepsEqualPairsInTheirOrderHoweverManyFitIntoTheHeap(long heapBytes) throws IOException {
-        var pairs = pairs();
+    void isStableForAnyHeapLimit(long heapBytes) throws IOException {
+        var keyValues = keyValues();
         try (var sorted =
                 SortedKeyValues.of(
-                        pairs::forEach, BY_KEY, new SortSpace(directory, heapBytes, 0))) {
+                        keyValues::forEach, BY_KEY, new SortSpace(directory, heapBytes, 0))) {
             for (var pass = 0; pass < 2; pass++) {
                 var found = new ArrayList<KeyValue>();
                 sorted.forEach(found::add);
-                assertThat(found).isEqualTo(pairs.stream().sorted(BY_KEY).toList());
+                assertThat(found).isEqualTo(keyValues.stream().sorted(BY_KEY).toList());
             }
         }
         assertThat(directory).isEmptyDirectory();
@@ -56,7 +56,7 @@ class SortedKeyValuesTest {
     @Test
     void failsRatherThanFillTheDisk() {
         var full = new SortSpace(directory, 1, Long.MAX_VALUE);
-        assertThatThrownBy(() -> SortedKeyValues.of(pairs()::forEach, BY_KEY, full))
+        assertThatThrownBy(() -> SortedKeyValues.of(keyValues()::forEach, BY_KEY, full))
                 .isInstanceOf(DiskFullException.class)
                 .hasMessageContaining(directory.toString());
         assertThat(directory).isEmptyDirectory();
