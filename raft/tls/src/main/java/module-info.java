@@ -1,4 +1,4 @@
-/// Certificates and keys from files, read again when they change.
+/// Certificates and keys from files, reloaded when they change.
 module io.balsa.tls {
     requires static transitive org.jspecify;
     requires transitive io.netty.buffer;

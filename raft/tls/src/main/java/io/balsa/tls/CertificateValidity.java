@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A certificate in use, and its validity.
+/// A certificate in use, and its validity period.
 ///
-/// @param part is it shown to others, or that of a trusted authority?
-/// @param name the name of its owner
-/// @param period the time from the beginning to the end of its validity
+/// @param part whether it is presented to others or belongs to a trusted CA
+/// @param name its subject
+/// @param period the length of its validity period
 record CertificateValidity(Part part, Path file, String name, Duration period, Instant last) {
     static List<CertificateValidity> of(
             TlsFileContents files, Part part, List<X509Certificate> certificates) {

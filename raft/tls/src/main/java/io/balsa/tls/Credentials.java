@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
-/// The certificate and key of this process, and the authorities that it trusts. They come from
-/// files that may be replaced while it runs.
+/// The certificate and key of this process, and the CAs that it trusts, loaded from files that may
+/// be rotated while it runs.
 ///
-/// The files are checked regularly. New content is used for new connections once two checks have
-/// found it unchanged; open connections stay. If new files cannot be used, one log line says so,
-/// and the old ones stay in use.
+/// The files are polled. New content is used for new connections once two consecutive polls have
+/// found it unchanged; open connections are unaffected. If the new files are invalid, a warning is
+/// logged once and the old ones stay in use.
 ///
-/// Each change creates a new [SSLContext], which does not know earlier sessions. So a session whose
+/// Each reload creates a new [SSLContext] with an empty session cache, so a session whose
 /// certificate is no longer trusted cannot be resumed.
 public final class Credentials implements AutoCloseable {
-    /// How often the files are checked. A change is used after two checks at most.
+    /// How often the files are polled. A change takes effect within two polls.
     public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
@@ -58,7 +58,7 @@ public final class Credentials implements AutoCloseable {
         return thread;
     }
 
-    /// Reads `files`, and then checks them every [#RELOAD_INTERVAL]. Logs a warning before a
+    /// Loads `files`, and then polls them every [#RELOAD_INTERVAL]. Logs a warning before a
     /// certificate expires, and when it has.
     ///
     /// @param name what uses them, for log lines, such as "the client port"
@@ -67,10 +67,10 @@ public final class Credentials implements AutoCloseable {
         return open(name, files, RELOAD_INTERVAL);
     }
 
-    /// Reads `files`, and then checks them at another interval.
+    /// Loads `files`, and then polls them at the given interval.
     ///
     /// @throws TlsException if the files cannot be used
-    @SuppressWarnings("FutureReturnValueIgnored") // It ends when they are closed.
+    @SuppressWarnings("FutureReturnValueIgnored") // Cancelled by close().
     public static Credentials open(String name, TlsFiles files, Duration pause)
             throws TlsException {
         var credentials = new Credentials(name, files, Clock.systemUTC());
@@ -79,14 +79,14 @@ public final class Credentials implements AutoCloseable {
         return credentials;
     }
 
-    /// Reads `files` once, for a process that ends soon. Need not be closed.
+    /// Loads `files` once, for a short-lived process. Need not be closed.
     ///
     /// @throws TlsException if the files cannot be used
     public static Credentials loadOnce(TlsFiles files) throws TlsException {
         return new Credentials("this process", files, Clock.systemUTC());
     }
 
-    /// Reads `files`. Only the caller of [#look] checks them again.
+    /// Loads `files`. They are reloaded only by calls to [#poll].
     static Credentials unwatched(String name, TlsFiles files, Clock clock) throws TlsException {
         return new Credentials(name, files, clock);
     }
@@ -96,18 +96,17 @@ public final class Credentials implements AutoCloseable {
         return loaded.context();
     }
 
-    /// When the shown certificate expires, or the first certificate in its chain; empty if none is
-    /// shown.
+    /// The earliest expiry in this process's certificate chain; empty if it has no certificate.
     public Optional<Instant> expiry() {
         return CertificateValidity.expiry(loaded.shown());
     }
 
-    /// When the first of the trusted authorities expires; empty if they are the JDK's defaults.
+    /// The earliest expiry among the trusted CAs; empty if they are the JDK's defaults.
     public Optional<Instant> authorityExpiry() {
         return CertificateValidity.expiry(loaded.believed());
     }
 
-    /// Checks the files and the time once.
+    /// Checks the files for changes and the certificates for expiry.
     synchronized void look() {
         lookAtFiles();
         var now = clock.instant();
@@ -142,7 +141,7 @@ public final class Credentials implements AutoCloseable {
             warnOfRisks(this.loaded.peer(), loaded.peer());
             this.loaded = loaded;
             LOG.info(
-                    "new TLS files for {} are in use{}",
+                    "reloaded the TLS files for {}{}",
                     name,
                     expiry().map(expiry -> ", the certificate expires at " + expiry).orElse(""));
         } catch (TlsException broken) {
@@ -153,16 +152,16 @@ public final class Credentials implements AutoCloseable {
     private void warnOfRisks(@Nullable PeerCertificate previous, @Nullable PeerCertificate next) {
         if (previous != null && next != null) {
             for (var risk : next.risksAfter(previous)) {
-                LOG.warn("other members may refuse the new certificate of {}: {}", name, risk);
+                LOG.warn("other members may reject the new certificate of {}: {}", name, risk);
             }
         }
     }
 
     private void keep(String why) {
-        LOG.warn("new TLS files for {} cannot be used, the old ones stay: {}", name, why);
+        LOG.warn("cannot use the new TLS files for {}, keeping the old ones: {}", name, why);
     }
 
-    /// Stops checking the files. What was read stays usable.
+    /// Stops polling the files. The loaded credentials stay usable.
     @Override
     public void close() {
         watch.shutdownNow();

@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Logs that a certificate will expire, or has expired.
+/// Warns that a certificate will expire, or has expired.
 ///
-/// For each certificate there is one warning 30, 7 and 1 days ahead and one at the end, and a
-/// warning at the start if one of these dates has passed. A short-lived certificate gets no warning
-/// during the first two thirds of its time.
+/// Each certificate gets one warning 30, 7 and 1 days ahead and one at expiry, and one at startup
+/// if any of these dates has passed. A short-lived certificate gets no warning during the first two
+/// thirds of its lifetime.
 final class ExpiryWarnings {
     private static final List<Duration> AHEAD =
             List.of(Duration.ofDays(30), Duration.ofDays(7), Duration.ofDays(1));
@@ -42,7 +42,7 @@ final class ExpiryWarnings {
         }
     }
 
-    /// How many of the warning dates, including the end, have passed.
+    /// How many of the warning dates, including the expiry, have passed.
     private static int nearness(CertificateValidity certificate, Instant now) {
         var left = Duration.between(now, certificate.last());
         if (left.isNegative()) {
@@ -60,8 +60,8 @@ final class ExpiryWarnings {
         var isAuthority = certificate.part() == Part.AUTHORITIES;
         var subject =
                 isAuthority
-                        ? "the authority %s in %s, trusted by %s,"
-                        : "the certificate of %s in %s, shown by %s,";
+                        ? "the CA %s in %s, trusted by %s,"
+                        : "the certificate of %s in %s, presented by %s,";
         var when = isOver ? "expired at %s" : "expires at %s, in %s";
         var left = left(Duration.between(now, certificate.last()));
         return "%s %s: %s"
@@ -73,12 +73,11 @@ final class ExpiryWarnings {
 
     private static String remedy(boolean isAuthority, boolean isOver) {
         if (isAuthority) {
-            return (isOver ? "others may refuse all that it has signed; " : "")
-                    + "put a new one beside it, then replace the certificates that it has signed";
+            return (isOver ? "certificates that it signed may be rejected; " : "")
+                    + "add a new CA to the file, then replace the certificates that the"
+                    + " old one signed";
         }
-        return isOver
-                ? "others refuse it until there is a new one in its place"
-                : "put a new one in its place";
+        return isOver ? "it is rejected until it is renewed" : "renew it";
     }
 
     private static String left(Duration left) {

@@ -26,11 +26,11 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/// Files that were read and can be used.
+/// TLS files that were loaded and validated.
 ///
-/// @param context shows the certificate and trusts the authorities
-/// @param shown the own certificate with its chain; empty without one
-/// @param believed the trusted authorities; empty if they are the JDK's defaults
+/// @param context presents the certificate and trusts the CAs
+/// @param presented this process's certificate chain; empty if it has none
+/// @param trusted the trusted CAs; empty if they are the JDK's defaults
 /// @param peer the certificate as other members see it; null unless these are a peer's files
 record LoadedCredentials(
         SSLContext context,
@@ -39,7 +39,7 @@ record LoadedCredentials(
         @Nullable PeerCertificate peer) {
     private static final byte[] PROBE = "does the key fit?".getBytes(US_ASCII);
 
-    /// @throws TlsException if they cannot be used, or are expired at `now`
+    /// @throws TlsException if they are invalid, or expired at `now`
     static LoadedCredentials of(TlsFileContents files, Instant now) throws TlsException {
         var chain = List.<X509Certificate>of();
         KeyManager[] keys = null;
@@ -69,7 +69,7 @@ record LoadedCredentials(
                     CertificateValidity.of(files, Part.AUTHORITIES, authorities),
                     peer);
         } catch (GeneralSecurityException broken) {
-            throw new IllegalStateException("this Java knows no TLS", broken);
+            throw new IllegalStateException("this JVM does not support TLS", broken);
         }
     }
 
@@ -89,8 +89,8 @@ record LoadedCredentials(
 
     private static String noCertificate(String file) {
         return file
-                + " holds no certificate in PEM form: it should begin with"
-                + " -----BEGIN CERTIFICATE-----";
+                + " contains no PEM certificate: it should begin with -----BEGIN"
+                + " CERTIFICATE-----";
     }
 
     private static void checkPeriod(TlsFileContents files, List<X509Certificate> chain, Instant now)
@@ -103,14 +103,14 @@ record LoadedCredentials(
             if (now.isAfter(last)) {
                 throw new TlsException(
                         Part.CERTIFICATE,
-                        "%s: the certificate of %s expired at %s: get a new one"
+                        "%s: the certificate of %s expired at %s: renew it"
                                 .formatted(file, name, last),
                         null);
             } else if (now.isBefore(first)) {
                 throw new TlsException(
                         Part.CERTIFICATE,
-                        ("%s: the certificate of %s is valid from %s on: check the "
-                                        + "clock of this machine")
+                        ("%s: the certificate of %s is not valid before %s: check this"
+                                        + " machine's clock")
                                 .formatted(file, name, first),
                         null);
             }
@@ -120,23 +120,24 @@ record LoadedCredentials(
     private static PrivateKey key(TlsFileContents files) throws TlsException {
         var file = files.file(Part.KEY);
         var bytes = files.bytes(Part.KEY);
-        var remedy = ": openssl pkcs8 -topk8 -nocrypt -in %s makes one".formatted(file);
+        var remedy = ": convert it with openssl pkcs8 -topk8 -nocrypt -in %s".formatted(file);
         var text = new String(bytes, US_ASCII);
         if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")) {
             throw new TlsException(
                     Part.KEY,
-                    "%s is encrypted, a key that is not is needed%s".formatted(file, remedy),
+                    "%s is encrypted, but an unencrypted key is required%s".formatted(file, remedy),
                     null);
         } else if (text.matches("(?s).*-----BEGIN (RSA|EC|DSA) PRIVATE KEY-----.*")) {
             throw new TlsException(
                     Part.KEY,
-                    "%s is a key of the old form, PKCS #8 is needed%s".formatted(file, remedy),
+                    ("%s is in the traditional OpenSSL format, but PKCS #8 is" + " required%s")
+                            .formatted(file, remedy),
                     null);
         } else if (!text.contains("-----BEGIN PRIVATE KEY-----")) {
             throw new TlsException(
                     Part.KEY,
-                    ("%s holds no private key in PEM form: it should begin with"
-                                    + " -----BEGIN PRIVATE KEY-----")
+                    ("%s contains no PEM private key: it should begin with -----BEGIN"
+                                    + " PRIVATE KEY-----")
                             .formatted(file),
                     null);
         }
@@ -145,7 +146,7 @@ record LoadedCredentials(
         } catch (GeneralSecurityException broken) {
             throw new TlsException(
                     Part.KEY,
-                    "%s is no RSA or EC key, or it is damaged: make a new one".formatted(file),
+                    "%s is not an RSA or EC key, or is corrupt: generate a new one".formatted(file),
                     broken);
         }
     }
@@ -156,8 +157,8 @@ record LoadedCredentials(
         if (!shown.getAlgorithm().equals(key.getAlgorithm()) || !fits(shown, key)) {
             throw new TlsException(
                     Part.KEY,
-                    ("the key in %s is not that of the certificate in %s: name two that were"
-                                    + " made together")
+                    ("the key in %s does not match the certificate in %s: use the key"
+                                    + " that the certificate was issued for")
                             .formatted(files.file(Part.KEY), files.file(Part.CERTIFICATE)),
                     null);
         }
@@ -176,7 +177,7 @@ record LoadedCredentials(
         } catch (SignatureException | InvalidKeyException different) {
             return false;
         } catch (GeneralSecurityException broken) {
-            throw new IllegalStateException("this Java does not know " + algorithm, broken);
+            throw new IllegalStateException("this JVM does not support " + algorithm, broken);
         }
     }
 
@@ -191,7 +192,7 @@ record LoadedCredentials(
             factory.init(store);
             return Stream.of(factory.getTrustManagers()).toArray(TrustManager[]::new);
         } catch (GeneralSecurityException | IOException broken) {
-            throw new IllegalStateException("this Java keeps no certificates", broken);
+            throw new IllegalStateException("this JVM cannot create a trust store", broken);
         }
     }
 }

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 
 import javax.net.ssl.X509TrustManager;
 
-/// A member's certificate, checked as the other members will check it.
+/// A member's certificate, validated as the other members will validate it.
 ///
-/// Open connections outlive a reload, so without this check a wrong certificate would show only at
-/// the next restart. The member's own authorities stand in for those of the others: a new authority
-/// is added everywhere before it signs any certificate in use.
+/// Open connections outlive a reload, so without this check a bad certificate would surface only at
+/// the next restart. The member's own CAs are used in place of the others': a new CA is added
+/// everywhere before it signs any certificate in use.
 ///
 /// @param hosts the host names and addresses in the certificate
 record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<String> hosts) {
@@ -32,7 +32,7 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
     /// What the JDK passes to a trust manager in a TLS 1.3 handshake.
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
-    /// @throws TlsException if a member that trusts the same authorities would refuse `chain`
+    /// @throws TlsException if a member that trusts the same CAs would reject `chain`
     static PeerCertificate checked(
             TlsFileContents files, List<X509Certificate> chain, X509TrustManager trust)
             throws TlsException {
@@ -52,15 +52,14 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
         } catch (CertificateException invalid) {
             throw refused(
                     files,
-                    ("it does not verify against %s (%s). Use a certificate of an authority in"
-                                    + " that file, or first add its authority to that file on all"
-                                    + " members")
+                    ("it does not verify against %s (%s). Use a certificate from a CA"
+                                    + " in that file, or first add its CA to that file on all members")
                             .formatted(files.file(Part.AUTHORITIES), reason(invalid)),
                     invalid);
         }
     }
 
-    /// Why other members may refuse this certificate although they accepted `previous`. Only the
+    /// Why other members may reject this certificate although they accepted `previous`. Only the
     /// operator knows whether they will.
     List<String> risksAfter(PeerCertificate previous) {
         var risks = new ArrayList<String>();
@@ -68,8 +67,8 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
             verify(chain, previous.trust);
         } catch (CertificateException untrusted) {
             risks.add(
-                    "its authority was not trusted until now. Add it to the trusted authorities"
-                            + " of all other members");
+                    "its CA was not trusted until now. Add it to the trusted CAs of"
+                            + " all other members");
         }
         var dropped = new TreeSet<>(previous.hosts);
         dropped.removeAll(hosts);
@@ -111,7 +110,7 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
             TlsFileContents files, String why, @Nullable Exception cause) {
         return new TlsException(
                 Part.CERTIFICATE,
-                "other members would refuse %s: %s".formatted(files.file(Part.CERTIFICATE), why),
+                "other members would reject %s: %s".formatted(files.file(Part.CERTIFICATE), why),
                 cause);
     }
 }

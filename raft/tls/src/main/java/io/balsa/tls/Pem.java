@@ -39,14 +39,14 @@ final class Pem {
     static PrivateKey key(byte[] bytes) throws GeneralSecurityException {
         var found = KEY.matcher(new String(bytes, US_ASCII));
         if (!found.find()) {
-            throw new InvalidKeySpecException("no key from its first line to its last");
+            throw new InvalidKeySpecException("no complete PRIVATE KEY block");
         }
         var spec = new PKCS8EncodedKeySpec(decoded(found.group(1)));
         for (var algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);
             } catch (InvalidKeySpecException other) {
-                // It may be a key of another kind.
+                // Try the next algorithm.
             }
         }
         throw new InvalidKeySpecException("none of " + ALGORITHMS);

@@ -11,8 +11,8 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/// Always shows the same certificate with its chain. The JDK's own key manager shows nothing if it
-/// finds the certificate unsuitable, so the other side could not say why it refuses it.
+/// Always presents the same certificate chain. The JDK's key manager presents nothing if it
+/// considers the certificate unsuitable, so the other side could not report why it rejects it.
 final class PresentedCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
 

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
-/// Explains why a TLS handshake failed, from the view of this side.
+/// Explains why a TLS handshake failed, from this side's point of view.
 public final class TlsFailures {
     private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
 
-    /// More than the causes of any failure.
+    /// Bounds the walk along the cause chain.
     private static final int DEPTH_MAX = 20;
 
     private TlsFailures() {}
@@ -27,9 +27,10 @@ public final class TlsFailures {
                 cause != null && depth < DEPTH_MAX;
                 cause = cause.getCause(), depth++) {
             if (cause instanceof CertificateExpiredException) {
-                return Optional.of("its certificate has expired: give it a new one");
+                return Optional.of("its certificate has expired: renew it");
             } else if (cause instanceof CertificateNotYetValidException) {
-                return Optional.of("its certificate is not valid yet: compare the clocks");
+                return Optional.of(
+                        "its certificate is not valid yet: check the clocks of both sides");
             } else if (cause instanceof SSLException broken) {
                 found = broken;
             }
@@ -37,7 +38,8 @@ public final class TlsFailures {
         return Optional.ofNullable(found).map(broken -> words("" + broken.getMessage()));
     }
 
-    /// Did a handshake fail? Then the other side has received none of the data.
+    /// Whether the TLS handshake failed, in which case the other side has received no application
+    /// data.
     public static boolean isHandshakeFailure(Throwable failure) {
         var depth = 0;
         for (var cause = failure;
@@ -53,14 +55,14 @@ public final class TlsFailures {
     private static String words(String message) {
         if (message.contains("Empty client certificate chain")
                 || message.contains("Empty server certificate chain")) {
-            return "it shows no certificate";
+            return "it presented no certificate";
         } else if (message.contains("not an SSL/TLS record")) {
             return "it does not speak TLS: compare the TLS settings of both sides";
         } else if (message.contains("PKIX path") || message.contains("valid certification path")) {
-            return "none of the trusted authorities has signed its certificate";
+            return "its certificate is not signed by a trusted CA";
         } else if (message.contains("No subject alternative")
                 || message.contains("No name matching")) {
-            return "its certificate is not for the address that was dialled (%s)"
+            return ("its certificate is not valid for the address that was dialled" + " (%s)")
                     .formatted(message);
         }
         var alert = ALERT.matcher(message);
@@ -69,14 +71,15 @@ public final class TlsFailures {
 
     private static String heard(String alert) {
         return switch (alert) {
-            case "certificate_required" -> "it wants to see a certificate, and none was shown";
+            case "certificate_required" ->
+                    "it requires a client certificate, and none was presented";
             case "bad_certificate",
                     "certificate_unknown",
                     "unknown_ca",
                     "unsupported_certificate" ->
-                    "it does not accept the certificate shown to it (%s)".formatted(alert);
-            case "certificate_expired" -> "it finds the certificate shown to it expired";
-            default -> "it broke the TLS handshake off (%s)".formatted(alert);
+                    "it rejected the presented certificate (%s)".formatted(alert);
+            case "certificate_expired" -> "it rejected the presented certificate as expired";
+            default -> "it aborted the TLS handshake (%s)".formatted(alert);
         };
     }
 }

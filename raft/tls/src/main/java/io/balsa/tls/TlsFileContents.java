@@ -14,12 +14,12 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// The content of the files at one moment. Two are equal if no byte has changed.
+/// The content of the files at one instant. Two are equal if no byte has changed.
 ///
-/// @param contents the content for each purpose
+/// @param contents the content of each part
 /// @param isPeer see [TlsFiles#isPeer]
 record TlsFileContents(Map<Part, Content> contents, boolean isPeer) {
-    /// Larger than any certificate chain or list of authorities.
+    /// Larger than any certificate chain or CA bundle.
     static final int BYTES_MAX = 4 << 20;
 
     /// A file with its content.
@@ -45,24 +45,26 @@ record TlsFileContents(Map<Part, Content> contents, boolean isPeer) {
             if (bytes.length > BYTES_MAX) {
                 throw new TlsException(
                         part,
-                        "%s has more than %d bytes: name a file in PEM form"
-                                .formatted(file, BYTES_MAX),
+                        "%s is larger than %d bytes: specify a PEM file".formatted(file, BYTES_MAX),
                         null);
             }
             return new Content(file, ByteBuffer.wrap(bytes));
         } catch (NoSuchFileException missing) {
             throw new TlsException(
-                    part, "%s does not exist: make it, or name another".formatted(file), missing);
+                    part,
+                    "%s does not exist: create it, or correct the path".formatted(file),
+                    missing);
         } catch (AccessDeniedException denied) {
             throw new TlsException(
                     part,
-                    "%s may not be read: let the user that runs this process read it"
+                    ("%s: permission denied: make it readable for the user that runs"
+                                    + " this process")
                             .formatted(file),
                     denied);
         } catch (IOException broken) {
             throw new TlsException(
                     part,
-                    "%s cannot be read (%s): name a file that can"
+                    "%s cannot be read (%s): specify a readable file"
                             .formatted(file, broken.getMessage()),
                     broken);
         }

@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Clock;
 
-/// The PEM files with the own certificate and key, and with the trusted authorities.
+/// The PEM files with this process's certificate and key, and with the trusted CAs.
 ///
-/// @param own the own certificate and key; null for a client without one
-/// @param authorities the certificates of trusted authorities; null for the JDK's defaults
-/// @param isPeer are they a member's files for other members? Then the certificate must be one that
-///   a member with the same authorities accepts, both from a server and from a client
+/// @param own this process's certificate and key; null for a client without one
+/// @param authorities the certificates of the trusted CAs; null for the JDK's defaults
+/// @param isPeer whether they are for peer connections. A member with the same CAs must then accept
+///   the certificate both as a server and as a client certificate
 public record TlsFiles(
         @Nullable CertificateAndKey own, @Nullable Path authorities, boolean isPeer) {
-    /// The files of a client, or of a port for clients.
+    /// The files of a client, or of a client port.
     public TlsFiles(@Nullable CertificateAndKey own, @Nullable Path authorities) {
         this(own, authorities, false);
     }
 
-    /// The same files, for connections between members.
+    /// The same files, for peer connections.
     public TlsFiles asPeer() {
         return new TlsFiles(own, authorities, true);
     }

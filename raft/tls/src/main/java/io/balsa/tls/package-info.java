@@ -1,9 +1,9 @@
-/// Certificates and keys from PEM files, read again when the files change.
+/// Certificates and keys from PEM files, reloaded when the files change.
 ///
-/// Start with [Credentials]. It reads [TlsFiles] and provides the [javax.net.ssl.SSLContext] for
-/// new connections. Problems are reported as a [TlsException] that names the file and what to do.
-/// The transports between members, the client port and the Java client all use it. [TlsFailures]
-/// explains why a handshake failed.
+/// Start with [Credentials]. It loads [TlsFiles] and provides the [javax.net.ssl.SSLContext] for
+/// new connections. Problems are reported as a [TlsException] that names the file and the remedy.
+/// The peer transports, the client port and the Java client all use it. [TlsFailures] explains why
+/// a handshake failed.
 ///
 /// This package needs only the JDK. TLS for Netty is in [io.balsa.tls.netty].
 @NullMarked

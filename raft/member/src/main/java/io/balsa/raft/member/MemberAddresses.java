@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The addresses of some members for other members.
+/// The peer addresses of a set of members.
 public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
     public static final MemberAddresses NONE = new MemberAddresses(new TreeMap<>());
 
@@ -19,21 +19,21 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
         addresses = unmodifiableSortedMap(new TreeMap<>(addresses));
     }
 
-    /// Reads `id=host:port` pairs, separated by commas, as in
+    /// Parses a comma-separated list of `id=host:port`, as in
     /// `1=10.0.0.1:7001,2=10.0.0.2:7001,3=10.0.0.3:7001`.
     ///
-    /// @throws IllegalArgumentException when `text` is invalid, or names a member twice
+    /// @throws IllegalArgumentException if `text` is invalid, or lists a member twice
     public static MemberAddresses parse(String text) {
         var addresses = new TreeMap<MemberId, PeerAddress>();
         for (var pair : text.split(",", -1)) {
             var parts = pair.strip().split("=", 2);
             if (parts.length != 2) {
                 throw new IllegalArgumentException(
-                        "\"%s\" is no member: write id=host:port, as in 1=10.0.0.1:7001"
+                        ("invalid member \"%s\": expected id=host:port, as in" + " 1=10.0.0.1:7001")
                                 .formatted(pair));
             }
             if (addresses.put(id(parts[0]), PeerAddress.parse(parts[1])) != null) {
-                throw new IllegalArgumentException("member %s is named twice".formatted(parts[0]));
+                throw new IllegalArgumentException("member %s is listed twice".formatted(parts[0]));
             }
         }
         return new MemberAddresses(addresses);
@@ -44,11 +44,11 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
             return MemberId.of(Long.parseLong(text.strip()));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no member id: it is a positive whole number".formatted(text), e);
+                    "invalid member id \"%s\": expected a positive integer".formatted(text), e);
         }
     }
 
-    /// The addresses in a membership. Invalid ones are left out.
+    /// The addresses in a membership. Invalid ones are skipped.
     static MemberAddresses of(Membership membership) {
         var addresses = new TreeMap<MemberId, PeerAddress>();
         membership
@@ -63,7 +63,7 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
         return new MemberAddresses(addresses);
     }
 
-    /// These addresses, and those in `others` of further members.
+    /// These addresses, plus those in `others` for members that are missing here.
     MemberAddresses or(MemberAddresses others) {
         var all = new TreeMap<>(others.addresses);
         all.putAll(addresses);

@@ -44,23 +44,24 @@ public final class RaftMember<R> implements AutoCloseable {
         return new RaftMemberBuilder<>(machine);
     }
 
-    /// The node, with which a program works.
+    /// The node, through which the application proposes and reads.
     public RaftNode<R> node() {
         return node;
     }
 
-    /// The address for other members, with the actual port if it was chosen automatically.
+    /// The peer address, with the actual port if an ephemeral one was requested.
     ///
-    /// @throws IllegalStateException when the program supplied the transport
+    /// @throws IllegalStateException if the application supplied the transport
     public PeerAddress address() {
         if (address == null) {
-            throw new IllegalStateException("only the transport that this member was given knows");
+            throw new IllegalStateException(
+                    "the address is unknown because the application supplied the" + " transport");
         }
         return address;
     }
 
-    /// Closes the member when the process ends, also after a SIGTERM. If it leads, it hands over
-    /// leadership first, for which it waits 5 s at most.
+    /// Registers a JVM shutdown hook that closes the member, for example on SIGTERM. A leader first
+    /// transfers leadership, waiting at most 5 s.
     public void closeOnShutdown() {
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -72,7 +73,7 @@ public final class RaftMember<R> implements AutoCloseable {
                                 "member-end"));
     }
 
-    /// Stops the member and closes everything that it uses. Returns when that is done.
+    /// Stops the member and closes its resources. Blocks until that is done.
     @Override
     public void close() {
         node.close();

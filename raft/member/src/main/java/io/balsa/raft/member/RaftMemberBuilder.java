@@ -42,13 +42,13 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Configures a member, then starts it. Required are [#id], [#dataDirectory] or a [#log], and an
-/// address: [#initialMembers], [#listen] or a [#transport]. Everything else has a default.
+/// Configures and starts a member. Required: [#id]; [#dataDirectory] or a [#log]; and an address,
+/// from [#initialMembers], [#listen] or a [#transport]. Everything else has a default.
 ///
-/// @param <R> what applying a command results in
+/// @param <R> the result type of a command
 public final class RaftMemberBuilder<R> {
-    /// Heartbeats every 100 ms, and elections after 1 to 2 seconds without one. Suits members in
-    /// one data centre, on machines that may be busy.
+    /// A heartbeat interval of 100 ms and an election timeout of 1 to 2 s. Suits members in one
+    /// data centre, on machines that may be busy.
     public static final Timing TIMING =
             new Timing(
                     MILLISECONDS.toNanos(100),
@@ -84,14 +84,14 @@ public final class RaftMemberBuilder<R> {
 
     // ---- Identity ----
 
-    /// The member's id. Positive. Never use the id of another or a former member, nor that of a
-    /// member that has lost its data.
+    /// The member's id, which must be positive. Never reuse the id of another or a former member,
+    /// or of a member that has lost its data.
     public RaftMemberBuilder<R> id(long id) {
         this.id = MemberId.of(id);
         return this;
     }
 
-    /// The group, for programs with several groups on one [#transport]. The default is
+    /// The Raft group, for applications with several groups on one [#transport]. The default is
     /// [GroupId#FIRST]. The process has the same member id in all its groups, and each group needs
     /// its own data directory.
     public RaftMemberBuilder<R> group(GroupId group) {
@@ -99,43 +99,44 @@ public final class RaftMemberBuilder<R> {
         return this;
     }
 
-    /// The name of the cluster. Members of clusters with different names refuse each other, so a
-    /// wrong address does no harm. The default is `balsa`.
+    /// The name of the cluster. Members of differently named clusters reject each other, so a wrong
+    /// address does no harm. The default is `balsa`.
     public RaftMemberBuilder<R> cluster(String name) {
         cluster = new ClusterName(name);
         return this;
     }
 
-    /// The first members of the group, including this one, as `1=host:port,2=host:port`. Use the
-    /// same on all of them, at every start. Once the group exists, its log decides who belongs to
-    /// it.
+    /// The initial members of the group, including this one, as `1=host:port,2=host:port`. Use the
+    /// same value on all of them, at every start. Once the group exists, the membership in its log
+    /// takes precedence.
     public RaftMemberBuilder<R> initialMembers(String members) {
         return initialMembers(MemberAddresses.parse(members));
     }
 
-    /// The first members of the group, including this one.
+    /// The initial members of the group, including this one.
     public RaftMemberBuilder<R> initialMembers(MemberAddresses members) {
         initialMembers = members;
         return this;
     }
 
-    /// Existing members that a new member can ask, until it has the log. Also used when all members
-    /// of a group have moved: then they look for each other at these addresses, until
-    /// [io.balsa.raft.node.GroupMembership#move] has corrected the log.
+    /// Existing members that a new member contacts until it has the log. Also used when all members
+    /// of a group have moved: they then find each other at these addresses, until
+    /// [io.balsa.raft.node.GroupMembership#move] has updated the log.
     public RaftMemberBuilder<R> contacts(MemberAddresses members) {
         contacts = members;
         return this;
     }
 
-    /// The address to listen at for other members, if it differs from that in the founders.
+    /// The address to listen on for peers, if it differs from this member's entry in
+    /// [#initialMembers].
     public RaftMemberBuilder<R> listen(String address) {
         listen = PeerAddress.parse(address);
         return this;
     }
 
-    /// The data directory for the log, the ballot and the snapshots. Created if necessary. Refused
-    /// if it belongs to another member or group. Damaged files are set aside if there are other
-    /// members, which send the data again.
+    /// The data directory for the log, the ballot and the snapshots. Created if necessary; rejected
+    /// if it belongs to another member or group. Corrupt files are quarantined if there are other
+    /// members to restore the data from.
     public RaftMemberBuilder<R> dataDirectory(Path folder) {
         this.folder = folder;
         return this;
@@ -149,7 +150,7 @@ public final class RaftMemberBuilder<R> {
         return this;
     }
 
-    /// The same in other words: each election timeout is between `election` and twice as long.
+    /// Shorthand: each election timeout is randomized between `election` and twice that.
     public RaftMemberBuilder<R> timing(Duration heartbeat, Duration election) {
         return timing(new Timing(heartbeat.toNanos(), election.toNanos(), 2 * election.toNanos()));
     }
@@ -186,9 +187,9 @@ public final class RaftMemberBuilder<R> {
         return this;
     }
 
-    /// A secret that all members of the cluster share, so that nobody else can act as a member.
-    /// Create one with `openssl rand -hex 32`. It does not encrypt anything: for that, use TLS with
-    /// the credentials in [#transportOptions].
+    /// A secret shared by all members of the cluster, so that no other process can impersonate a
+    /// member. Generate one with `openssl rand -hex 32`. It does not encrypt traffic: for that,
+    /// configure TLS in [#transportOptions].
     public RaftMemberBuilder<R> secret(SharedSecret secret) {
         this.secret = secret;
         return this;
@@ -201,7 +202,7 @@ public final class RaftMemberBuilder<R> {
         return this;
     }
 
-    // ---- Your own parts ----
+    // ---- Custom components ----
 
     /// Uses your own log. It is closed with the member.
     public RaftMemberBuilder<R> log(LogStore log) {
@@ -231,12 +232,12 @@ public final class RaftMemberBuilder<R> {
 
     // ---- Start ----
 
-    /// Opens everything and starts the member. It listens when this returns, but may not know a
-    /// leader yet.
+    /// Opens all resources and starts the member. It is listening when this returns, but may not
+    /// know a leader yet.
     ///
-    /// @throws IOException when the data directory or the port cannot be used; the message says
-    ///   why. Nothing stays open, and an empty directory stays unmarked
-    /// @throws IllegalStateException when a required setting is missing
+    /// @throws IOException if the data directory or the port cannot be used; the message says why.
+    ///   Nothing stays open, and an empty directory stays unclaimed
+    /// @throws IllegalStateException if a required setting is missing
     public RaftMember<R> start() throws IOException {
         var parts = new OpenResources();
         try {
@@ -286,7 +287,7 @@ public final class RaftMemberBuilder<R> {
             return new Stores(
                     parts.add(log), snapshots == null ? null : parts.add(snapshots), null);
         }
-        var path = require(folder, "a folder (dataDirectory) or a log");
+        var path = require(folder, "a data directory (dataDirectory) or a log");
         var directory = parts.add(DataDirectory.open(path, cluster.id(), self, group.value()));
         var claim = parts.add(directory.claim());
         if (snapshots != null) {
@@ -303,7 +304,7 @@ public final class RaftMemberBuilder<R> {
         return new Stores(parts.add(stores.log()), parts.add(stores.snapshots()), claim);
     }
 
-    /// Are there other members that can replace damaged data?
+    /// Whether there are other members from which corrupt data can be restored.
     private boolean hasOthers(MemberId self) {
         return Stream.of(initialMembers, contacts)
                 .flatMap(members -> members.addresses().keySet().stream())
@@ -315,9 +316,10 @@ public final class RaftMemberBuilder<R> {
         var listen = address(self, null);
         if (options.credentials() == null && options.secret() == null && !isLocal(listen)) {
             LOG.warn(
-                    "IN THE CLEAR: everybody who reaches {} can pretend to be a member and change"
-                            + " all data. Give all members credentials or a shared secret, or"
-                            + " listen at 127.0.0.1",
+                    "INSECURE: peer traffic is plaintext and unauthenticated, so"
+                            + " anyone who can reach {} can impersonate a member and change all"
+                            + " data. Configure TLS or a shared secret on all members, or"
+                            + " listen on 127.0.0.1",
                     listen);
         }
         return SocketTransport.open(
@@ -333,10 +335,10 @@ public final class RaftMemberBuilder<R> {
         return address != null && address.isLoopbackAddress();
     }
 
-    /// The address to listen at, with `port` if that is known already.
+    /// The address to listen on, with `port` if that is already known.
     private PeerAddress address(MemberId self, @Nullable Integer port) {
         var told = listen != null ? listen : initialMembers.addresses().get(self);
-        var address = require(told, "an address: its own among the founders, or listen");
+        var address = require(told, "an address: its own in initialMembers, or listen");
         return port == null ? address : new PeerAddress(address.host(), port);
     }
 
@@ -349,8 +351,8 @@ public final class RaftMemberBuilder<R> {
 
     /// The stores that are closed with the node.
     ///
-    /// @param claim closed if the node does not start, which unmarks a new data directory; null if
-    ///   there is no directory
+    /// @param claim closed if the node does not start, which releases the claim on a new data
+    ///   directory; null if there is no directory
     private record Stores(
             LogStore log, @Nullable SnapshotStore snapshots, @Nullable Closeable claim) {
         void release(OpenResources parts) {

@@ -30,37 +30,38 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 
-/// The Micrometer meters of one member. All are named `raft.…` and have the member's id and your
-/// own tags. Reading them costs the member almost nothing.
+/// The Micrometer meters of one member. All are named `raft.…` and tagged with the member's id and
+/// your own tags. Reading them is very cheap.
 ///
-/// Binding turns on [io.balsa.raft.node.RuntimeSwitches#stages]. Close this with the member, to
-/// stop following the state.
+/// Binding enables [io.balsa.raft.node.RuntimeSwitches#stages]. Close this with the member, to
+/// unsubscribe from its state.
 public final class RaftMeters implements MeterBinder, AutoCloseable {
     private static final List<FollowerValue> FOLLOWER_VALUES =
             List.of(
                     new FollowerValue(
                             "raft.follower.counts",
-                            "1 when what it says counts for majorities, 0 when not",
+                            "1 if the follower counts toward the quorum, otherwise 0",
                             null,
                             (_, follower) -> follower.progress().counts() ? 1 : 0),
                     new FollowerValue(
                             "raft.follower.lag",
-                            "entries that it lacks",
+                            "Entries that the follower is behind",
                             "entries",
                             RaftMeters::lag),
                     new FollowerValue(
                             "raft.follower.in.flight",
-                            "entries on their way to it",
+                            "Size of the entries in flight to the follower",
                             BaseUnits.BYTES,
                             (_, follower) -> follower.progress().inFlightBytes()),
                     new FollowerValue(
                             "raft.follower.snapshot.arrived",
-                            "what it has of the snapshot on its way to it",
+                            "Bytes of the current snapshot transfer that the follower has"
+                                    + " received",
                             BaseUnits.BYTES,
                             (_, follower) -> ofSnapshot(follower, SnapshotTransfer::arrivedBytes)),
                     new FollowerValue(
                             "raft.follower.snapshot.size",
-                            "the snapshot on its way to it",
+                            "Size of the snapshot being sent to the follower",
                             BaseUnits.BYTES,
                             (_, follower) -> ofSnapshot(follower, SnapshotTransfer::bytes)));
 
@@ -97,7 +98,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                             "raft.rejections",
                             node,
                             member -> member.counters().rejections().getOrDefault(limit, 0L))
-                    .description("requests refused because of a limit")
+                    .description("Requests rejected because of a limit")
                     .tags(tags.and("limit", limit))
                     .register(registry);
         }
@@ -108,20 +109,19 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
         return "raft." + counter.name().toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    // ---- Times ----
+    // ---- Latencies ----
 
     private void bindTimes(MeterRegistry registry) {
         for (var stage : EntryStage.values()) {
             new TimeMeters(
                             "raft.entry",
-                            "how long entries took to come to a stage",
-                            () -> requireNonNull(node.stages().get(stage), "all are measured"))
+                            "Latency of entries up to a stage",
+                            () ->
+                                    requireNonNull(
+                                            node.stages().get(stage), "every stage is measured"))
                     .bind(registry, tags.and("stage", stage.name().toLowerCase(Locale.ROOT)));
         }
-        new TimeMeters(
-                        "raft.disk.write",
-                        "one write to the log, of everything that had queued up",
-                        node::diskWrites)
+        new TimeMeters("raft.disk.write", "Latency of a batched write to the log", node::diskWrites)
                 .bind(registry, tags);
     }
 
@@ -144,7 +144,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
                 .register(registry);
     }
 
-    /// A value of a follower.
+    /// A per-follower gauge.
     ///
     /// @param unit the unit; null if the value is not a quantity
     private record FollowerValue(
@@ -155,7 +155,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     private record FollowerMeter(MultiGauge gauge, FollowerValue value) {}
 
-    /// Keeps a gauge for each follower. Runs on the lane of state listeners only.
+    /// Keeps a gauge for each follower. Runs on the state listener thread only.
     private final class Seen {
         private final List<FollowerMeter> meters;
         private SortedSet<MemberId> shown = new TreeSet<>();

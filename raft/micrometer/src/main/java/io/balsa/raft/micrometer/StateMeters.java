@@ -20,20 +20,20 @@ import java.util.function.ToDoubleFunction;
 final class StateMeters {
     private static final List<Value> VALUES =
             List.of(
-                    new Value("raft.term", "the term it is in", null, RaftState::term),
+                    new Value("raft.term", "Current term", null, RaftState::term),
                     new Value(
                             "raft.leading",
-                            "1 on the leader, 0 on others",
+                            "1 if this member is the leader, otherwise 0",
                             null,
                             state -> state.role() instanceof Role.Leader ? 1 : 0),
                     new Value(
                             "raft.leader.known",
-                            "1 when it knows a leader, 0 when not",
+                            "1 if this member knows a leader, otherwise 0",
                             null,
                             state -> state.leader() == null ? 0 : 1),
                     new Value(
                             "raft.disk.writable",
-                            "1 when its disk takes writes, 0 when it is full or does not answer",
+                            "1 if the disk accepts writes, 0 if it is full or stalled",
                             null,
                             state -> state.disk() == DiskState.WRITABLE ? 1 : 0),
                     new Value(
@@ -46,15 +46,15 @@ final class StateMeters {
                             "learners",
                             "members",
                             state -> state.membership().learners().size()),
-                    log("last", "last index", log -> log.last().index()),
-                    log("durable", "index on disk", LogState::durableIndex),
-                    log("committed", "commit index", LogState::commitIndex),
-                    log("applied", "applied index", LogState::appliedIndex),
+                    log("last", "Last index in the log", log -> log.last().index()),
+                    log("durable", "Last index that is durable on disk", LogState::durableIndex),
+                    log("committed", "Commit index", LogState::commitIndex),
+                    log("applied", "Applied index", LogState::appliedIndex),
                     log(
                             "snapshot",
-                            "last index in the newest snapshot",
+                            "Last index in the newest snapshot",
                             log -> log.snapshot().index()),
-                    log("purged", "last index purged", log -> log.purged().index()));
+                    log("purged", "Last purged index", log -> log.purged().index()));
 
     /// A value of a member's state.
     ///
@@ -83,7 +83,9 @@ final class StateMeters {
                         node,
                         TimeUnit.NANOSECONDS,
                         member -> sinceHeard(member.state()))
-                .description("how long ago a leader was heard of, or a quorum by the leader")
+                .description(
+                        "Time since the last contact with a leader or, on the leader,"
+                                + " with a quorum")
                 .tags(tags)
                 .strongReference(true)
                 .register(registry);

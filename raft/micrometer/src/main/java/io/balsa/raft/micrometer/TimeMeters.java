@@ -39,9 +39,9 @@ record TimeMeters(String name, String what, Supplier<Histogram> times) {
                             times,
                             TimeUnit.NANOSECONDS,
                             source -> source.get().nanosAtPercentile(percentile))
-                    .description(what + ": so many in a hundred took at most this long")
+                    .description(what + ": percentile since startup")
                     .tags(tags.and("percentile", Double.toString(percentile)))
-                    .strongReference(true) // The other meters would let go of `times`.
+                    .strongReference(true) // The other meters hold `times` only weakly.
                     .register(registry);
         }
         for (var bits = BUCKET_BITS_MIN; bits <= BUCKET_BITS_MAX; bits++) {
@@ -56,7 +56,7 @@ record TimeMeters(String name, String what, Supplier<Histogram> times) {
     private void bindBucket(MeterRegistry registry, Tags tags, long atMostNanos) {
         FunctionCounter.builder(
                         name + ".histogram", times, source -> source.get().countAtMost(atMostNanos))
-                .description(what + ": how many took at most `le` seconds")
+                .description(what + ": number of samples of at most `le` seconds")
                 .tags(tags)
                 .register(registry);
     }

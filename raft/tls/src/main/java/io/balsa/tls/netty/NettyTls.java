@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLContext;
 
-/// TLS for Netty's connections, with the present certificates. It uses the JDK's TLS.
+/// TLS for Netty connections, with the current certificates. Uses the JDK's TLS provider.
 public final class NettyTls {
     /// HTTP/2, as named in the ALPN extension (RFC 7301).
     public static final String HTTP_2 = "h2";
@@ -52,16 +52,15 @@ public final class NettyTls {
 
     private record Wrapped(SSLContext source, SslContext context) {}
 
-    /// For connections that this process opens. The caller must check that the server's certificate
-    /// is valid for its host name.
+    /// For outbound connections. The caller must verify the server's host name.
     public static NettyTls forClient(Credentials credentials, List<String> protocols) {
         return new NettyTls(credentials, true, ClientAuth.NONE, protocols);
     }
 
-    /// For connections that this process accepts.
+    /// For inbound connections.
     ///
-    /// @param demand must clients show a certificate?
-    /// @param protocols the offered protocols, in order of preference; empty if both sides know it
+    /// @param clientAuth whether clients must present a certificate
+    /// @param protocols the ALPN protocols, in order of preference; empty to disable ALPN
     public static NettyTls forServer(
             Credentials credentials, ClientAuth demand, List<String> protocols) {
         return new NettyTls(credentials, false, demand, protocols);
