@@ -14,8 +14,8 @@ import java.io.UncheckedIOException;
 
 /// The single method of the gRPC service, for client and server.
 ///
-/// Frames stay bytes here. If a marshaller throws, gRPC closes the stream without a message, but
-/// the code that parses the frame can say what is wrong.
+/// Frames are passed as raw bytes. If a marshaller throws, gRPC closes the stream without a
+/// message, whereas the frame parser can report what is wrong.
 final class ConnectMethod {
     static final String SERVICE = "balsa.raft.v1.Transport";
 

@@ -19,13 +19,13 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Frames over gRPC. Each stream is one call that stays open.
+/// Frames over gRPC. Each stream is one long-lived call.
 public final class GrpcProtocol implements TransportProtocol {
-    /// The most bytes of a stream that the receiver has not read yet. The size is fixed, because
-    /// gRPC would need one ping per round trip to find a better one.
+    /// The flow-control window. It is fixed, because gRPC's automatic tuning costs one ping per
+    /// round trip.
     private static final int WINDOW_BYTES = 4 << 20;
 
-    /// Answers on the stream are small.
+    /// Responses on the stream are small.
     private static final int ANSWER_BYTES_MAX = 64 << 10;
 
     private static final long IDLE_SECONDS = 30;
@@ -33,13 +33,13 @@ public final class GrpcProtocol implements TransportProtocol {
     private static final long CLOSE_MILLIS_MAX = 1_000;
     private static final int CALLS_PER_CONNECTION_MAX = 4;
 
-    /// Members hardly ever reset a stream. Whoever does it more often is disconnected.
+    /// Members rarely reset a stream. A peer that does so more often is disconnected.
     private static final int RESETS_MAX = 100;
 
     private static final int RESETS_WINDOW_SECONDS = 10;
 
-    /// gRPC resets a stream with a frame over its limit without a message. Its limit is higher than
-    /// ours, so that the sender of a frame that is too large gets our message.
+    /// gRPC resets a stream without a message if a frame exceeds its limit. So its limit is set
+    /// above ours, and the sender of an oversized frame gets our error.
     private static final int BACKSTOP_FACTOR = 2;
 
     @Override
@@ -99,8 +99,8 @@ public final class GrpcProtocol implements TransportProtocol {
         return new OutboundCall(channel(address, sockets), sockets.eventLoop().loop());
     }
 
-    /// A channel for one attempt. gRPC's own reconnecting is not used, because it cannot be
-    /// configured. With TLS, gRPC checks that the certificate is valid for the host name.
+    /// A channel for one connection attempt. gRPC's own reconnection is not used, because it cannot
+    /// be configured. With TLS, gRPC verifies the host name.
     private static ManagedChannel channel(InetSocketAddress address, SocketSettings sockets) {
         var eventLoop = sockets.eventLoop();
         var connectMillis = TimeUnit.NANOSECONDS.toMillis(sockets.timing().connectNanos());

@@ -4,8 +4,8 @@ import io.balsa.raft.transport.protocol.ConnectionPreface;
 import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.netty.buffer.ByteBuf;
 
-/// Accepts every connection that begins with an HTTP method, so that the answer can say in HTTP
-/// what is wrong.
+/// Accepts every connection that begins with an HTTP method, so that errors can be reported in
+/// HTTP.
 final class HttpDetector implements ProtocolDetector {
     @Override
     public Verdict judge(ByteBuf heard) {

@@ -31,12 +31,10 @@ import io.netty.handler.codec.http.LastHttpContent;
 
 import org.jspecify.annotations.Nullable;
 
-/// A connection from another member, and the requests on it, one after the other. Runs on the event
-/// loop only.
+/// A connection from another member, and its requests, in order. Runs on the event loop only.
 ///
-/// A valid request is answered with `204`, or with `200` and a frame that names this member or
-/// answers a ping. An invalid one is answered with a sentence that says what to do, and the
-/// connection is closed.
+/// A valid request gets `204`, or `200` with a frame that identifies this member or echoes a ping.
+/// An invalid one gets an error message with the remedy, and the connection is closed.
 final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> implements FrameStream {
     private final Channel channel;
     private final InboundStream inbound;
@@ -63,7 +61,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         if (part.decoderResult().isFailure()) {
             refuse(
                     HttpResponseStatus.BAD_REQUEST,
-                    "what is no HTTP/1.1: " + part.decoderResult().cause().getMessage());
+                    "invalid HTTP/1.1: " + part.decoderResult().cause().getMessage());
             return;
         }
         if (part instanceof HttpRequest request) {
@@ -83,8 +81,9 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         if (traffic == null) {
             refuse(
                     HttpResponseStatus.NOT_FOUND,
-                    ("a request to %s: only members talk at this port, at /raft/vote, /raft/append"
-                                    + " and /raft/snapshot; clients use the client port")
+                    ("a request to %s: this is the peer port, which serves only"
+                                    + " /raft/vote, /raft/append and /raft/snapshot; clients use the"
+                                    + " client port")
                             .formatted(request.uri()));
         } else if (!request.method().equals(HttpMethod.POST)) {
             refuse(
@@ -93,7 +92,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         } else if (!isFrame(request)) {
             refuse(
                     HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "a body that is no frame: send " + RequestPaths.CONTENT_TYPE);
+                    "an unsupported content type: send " + RequestPaths.CONTENT_TYPE);
         } else {
             onLength(request);
         }
@@ -107,7 +106,9 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
     private void onLength(HttpRequest request) {
         var length = HttpUtil.getContentLength(request, -1L);
         if (length < 0) {
-            refuse(HttpResponseStatus.LENGTH_REQUIRED, "a body without its length: give it");
+            refuse(
+                    HttpResponseStatus.LENGTH_REQUIRED,
+                    "a body without Content-Length: add the header");
         } else if (length > bytesMax) {
             inbound.rejectOversize(length);
         } else {
@@ -131,8 +132,8 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         }
     }
 
-    /// A request gets at most one frame as its answer. If it contains both a greeting and a ping,
-    /// that is the answer to the ping.
+    /// A response holds at most one frame. If a request has both a handshake and a ping, the
+    /// response is that to the ping.
     @Override
     public void write(OutboundFrame frame) {
         if (isAnswered) {
@@ -206,7 +207,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         inbound.onEnd();
     }
 
-    /// The other side reset the connection, or was silent for too long.
+    /// The other side reset the connection, or it timed out.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = channel.close();

@@ -25,7 +25,7 @@ final class LimitedHeaders extends DefaultHttpHeaders {
 
     /// Creates them for a decoder.
     ///
-    /// @param usual checks whether headers are valid
+    /// @param usual validates header names and values
     record Factory(DefaultHttpHeadersFactory usual) implements HttpHeadersFactory {
         @Override
         public HttpHeaders newHeaders() {

@@ -30,12 +30,11 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
 import java.net.InetSocketAddress;
 
-/// A connection to another member. Several requests may be in flight, so a frame does not wait for
-/// the answer to the one before. Answers come in order (RFC 9112 §9.3.2). Runs on the event loop
-/// only.
+/// A connection to another member. Requests are pipelined, and responses arrive in order (RFC 9112
+/// §9.3.2). Runs on the event loop only.
 final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpResponse>
         implements OutboundStream, OutboundChannel.FrameWriter {
-    /// With frames of the usual size, as much as gRPC's window.
+    /// With frames of the target size, this equals gRPC's window.
     private static final int REQUESTS_MAX = 16;
 
     private static final int ANSWER_BYTES_MAX = 64 << 10;
@@ -99,8 +98,8 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
         unanswered--;
         if (answer.decoderResult().isFailure()) {
             connection.end(
-                    "it does not answer in HTTP/1.1; if it has raft.transport = \"grpc\","
-                            + " give all members the same raft.transport");
+                    "it does not respond in HTTP/1.1; if it has raft.transport ="
+                            + " \"grpc\", give all members the same raft.transport");
         } else if (answer.status().equals(HttpResponseStatus.OK)) {
             connection.answers().onFrame(ByteBufUtil.getBytes(answer.content()));
         } else if (!answer.status().equals(HttpResponseStatus.NO_CONTENT)) {
@@ -111,10 +110,10 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
         }
     }
 
-    /// A member's answer says what to do. Other servers may answer anything, at any length.
+    /// A member's response says what to do. Other servers may send anything, of any length.
     private static String refusal(FullHttpResponse answer) {
         var words = PrintableText.brief(answer.content().toString(UTF_8));
-        return "it answered %s: %s".formatted(answer.status(), words);
+        return "it responded with %s: %s".formatted(answer.status(), words);
     }
 
     @Override

@@ -21,13 +21,12 @@ import java.util.List;
 
 /// Parses HTTP/1.1 requests according to RFC 9112, for all ports.
 ///
-/// Netty refuses most malformed requests. This class refuses the others, which a proxy in front of
-/// us may read differently: headers that continue on the next line, request lines with other
-/// separators than a single space, targets that are not percent-encoded, and a missing, repeated or
-/// invalid `Host`.
+/// Netty rejects most malformed requests. This class rejects the rest, which a proxy in front might
+/// parse differently: folded headers, request lines with separators other than a single space,
+/// targets that are not percent-encoded, and a missing, repeated or invalid `Host`.
 ///
-/// A refused request appears as a message whose `decoderResult()` is a failure, also in the middle
-/// of a body. Nothing after it is read as a request.
+/// A rejected request appears as a message whose `decoderResult()` is a failure, even in the middle
+/// of a body. Nothing after it is parsed as a request.
 public final class RequestDecoder extends HttpRequestDecoder {
     private static final String HOST_CHARACTERS = "-._~%!$&'()*+;=:[]";
 
@@ -52,15 +51,15 @@ public final class RequestDecoder extends HttpRequestDecoder {
                         .setUseRfc9112TransferEncoding(true));
     }
 
-    /// Is a request only partly received?
+    /// Whether a request is only partly received.
     public boolean isWithinRequest() {
         return isWithinRequest;
     }
 
-    /// What has arrived of a request's head.
+    /// The part of a request's head that has arrived.
     ///
-    /// @param bytes without the headers' own memory
-    /// @param headers how many have arrived, but for the last one
+    /// @param bytes its size, without the memory of the parsed headers
+    /// @param headers the number of headers so far, excluding the last one
     public record PartialHead(int bytes, int headers) {}
 
     /// Meaningful while the head of a request is only partly received.
@@ -79,7 +78,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
             throws Exception {
         if (!isBroken && !isWithinBody && isFolded(in)) {
             isBroken = true;
-            out.add(failed((HttpRequest) createInvalidMessage(), "a header has a second line"));
+            out.add(failed((HttpRequest) createInvalidMessage(), "folded headers are not allowed"));
         }
         if (isBroken) {
             in.skipBytes(in.readableBytes());
@@ -141,7 +140,8 @@ public final class RequestDecoder extends HttpRequestDecoder {
         for (var i = start; i < wordEnd; i++) {
             if (line[i] <= ' ' || line[i] > '~' || line[i] == '#') {
                 throw new IllegalArgumentException(
-                        "the target has a character that must be percent-encoded, its number is "
+                        "the request target has a character that must be percent-encoded,"
+                                + " at position "
                                 + (i - start + 1));
             }
         }
@@ -162,7 +162,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private static void checkSeparator(byte[] line, int start, int expected) {
         if (start != expected || (start > 0 && line[start - 1] != ' ')) {
             throw new IllegalArgumentException(
-                    "the words of the request line must be one blank apart");
+                    "the parts of the request line must be separated by a single" + " space");
         }
     }
 
@@ -171,10 +171,10 @@ public final class RequestDecoder extends HttpRequestDecoder {
         var hosts = request.headers().getAll(HttpHeaderNames.HOST);
         var isOptional = request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) != 0;
         if (hosts.size() > 1 || (hosts.isEmpty() && !isOptional)) {
-            failed(request, "an HTTP/1.1 request has one Host header");
+            failed(request, "an HTTP/1.1 request must have exactly one Host header");
         } else if (!hosts.isEmpty()
                 && !hosts.getFirst().chars().allMatch(RequestDecoder::isOfHost)) {
-            failed(request, "the Host header must be a host, and its port");
+            failed(request, "the Host header must be a host with an optional port");
         }
     }
 

@@ -4,10 +4,10 @@ import io.balsa.raft.core.MemberId;
 
 import java.util.HexFormat;
 
-/// What members compare before they accept each other.
+/// What members verify in the handshake.
 ///
-/// @param cluster a number that all members of a cluster compute from their configuration
-/// @param member the member itself
+/// @param cluster the cluster id, which all members derive from their configuration
+/// @param member the member's id
 public record Identity(long cluster, MemberId member) {
     @Override
     public String toString() {

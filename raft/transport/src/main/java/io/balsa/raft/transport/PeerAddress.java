@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/// The address of a member for other members: a host name or IP address, and a port.
+/// The peer address of a member: a host name or IP address, and a port.
 ///
-/// @param port 0 to 65535; 0 means that a free port is chosen
+/// @param port 0 to 65535; 0 requests an ephemeral port
 public record PeerAddress(String host, int port) {
     private static final int PORT_MAX = 65_535;
 
@@ -17,7 +17,7 @@ public record PeerAddress(String host, int port) {
     public PeerAddress {
         if (port < 0 || port > PORT_MAX || !isHost(host)) {
             throw new IllegalArgumentException(
-                    "a peer address is a host name and a port from 0 to %d, not %s:%d"
+                    ("a peer address needs a host name and a port from 0 to %d, got" + " %s:%d")
                             .formatted(PORT_MAX, host, port));
         }
     }
@@ -54,7 +54,8 @@ public record PeerAddress(String host, int port) {
 
     private static IllegalArgumentException notAnAddress(String text, @Nullable Exception cause) {
         return new IllegalArgumentException(
-                "\"%s\" is no peer address: write host:port, as in 10.0.0.1:2380 or [::1]:2380"
+                ("invalid peer address \"%s\": expected host:port, as in"
+                                + " 10.0.0.1:2380 or [::1]:2380")
                         .formatted(text),
                 cause);
     }

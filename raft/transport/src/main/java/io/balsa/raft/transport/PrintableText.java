@@ -1,22 +1,22 @@
 package io.balsa.raft.transport;
 
-/// Makes text from outside safe for logs and terminals: it stays on one line, and contains no
-/// control characters.
+/// Sanitizes untrusted text for logs and terminals: the result is one line without control
+/// characters.
 ///
-/// Otherwise somebody could forge log lines, hide or reverse the text beside it, or control the
-/// terminal that shows it.
+/// Otherwise an attacker could forge log lines, hide or reverse adjacent text, or control the
+/// terminal.
 public final class PrintableText {
     private static final int BRIEF_CHARACTERS_MAX = 500;
 
     private PrintableText() {}
 
-    /// One line of limited length, for reasons that may come from the other side.
+    /// One line of limited length, for reasons that may come from the remote side.
     public static String brief(String text) {
         var line = text.replaceAll("\\p{Cntrl}+", " ").strip();
         return line.substring(0, Math.min(BRIEF_CHARACTERS_MAX, line.length()));
     }
 
-    /// `text` with each such character replaced by its number.
+    /// `text` with each unprintable character escaped.
     public static String of(String text) {
         return text.codePoints().allMatch(PrintableText::isPrintable) ? text : written(text);
     }
@@ -36,8 +36,8 @@ public final class PrintableText {
         return line.toString();
     }
 
-    /// Is `character` fully visible? Format characters are not: some reverse the direction of text,
-    /// others are invisible.
+    /// Whether `character` is visible. Format characters are not: some reverse the direction of
+    /// text, others are invisible.
     public static boolean isPrintable(int character) {
         return switch (Character.getType(character)) {
             case Character.CONTROL,

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Logs problems that others can cause a thousand times a second. Each subject is logged at once,
-/// and then at most once per interval, with the number of occurrences. Text from outside cannot
-/// forge log lines.
+/// Logs problems that remote parties can trigger at a high rate. Each subject is logged
+/// immediately, and then at most once per interval, with the number of suppressed occurrences.
+/// Messages are sanitized against log injection.
 public final class RateLimitedLog {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int SUBJECTS_MAX = 256;
@@ -51,8 +51,7 @@ public final class RateLimitedLog {
         return log;
     }
 
-    /// `subject` has just been logged elsewhere, so nothing is logged about it before the interval
-    /// is over.
+    /// Suppresses `subject` for one interval, because it was just logged elsewhere.
     public synchronized void suppress(String subject) {
         var known = new Subject();
         known.loggedAt = nanoClock.getAsLong();
@@ -70,7 +69,8 @@ public final class RateLimitedLog {
             known.unlogged++;
             return false;
         }
-        var repeats = known.unlogged == 0 ? "" : " (and " + known.unlogged + " times before)";
+        var repeats =
+                known.unlogged == 0 ? "" : " (" + known.unlogged + " similar messages suppressed)";
         log.warn("{}{}", PrintableText.of(message), repeats);
         known.loggedAt = now;
         known.unlogged = 0;

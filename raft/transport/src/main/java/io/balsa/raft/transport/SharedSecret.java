@@ -23,18 +23,18 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// A secret that all members of a cluster share, so that nobody else can act as a member. Members
-/// prove that they know it, without sending it.
+/// A secret shared by all members of a cluster, so that no other process can impersonate a member.
+/// Members prove that they know it by challenge and response, without sending it.
 ///
-/// It only protects the beginning of a connection. Whoever can read the network traffic can read
-/// all data, and whoever can change it can take over a connection. Only TLS protects against that.
-/// See docs/operate/security.md.
+/// It authenticates only the handshake. An attacker who can read the network traffic can read all
+/// data, and one who can modify it can hijack a connection. Only TLS protects against that. See
+/// docs/operate/security.md.
 public final class SharedSecret {
-    /// While a secret is being replaced, the old and the new one are valid.
+    /// During rotation, both the old and the new secret are valid.
     private static final int SECRETS_MAX = 2;
 
-    /// A shorter secret could be guessed, because everybody who connects to a member gets something
-    /// to test a guess with.
+    /// A shorter secret could be brute-forced offline, because anyone who connects gets a proof to
+    /// test guesses against.
     private static final Pattern USABLE = Pattern.compile("[\\x21-\\x7e]{16,1024}");
 
     private static final long FILE_BYTES_MAX = 4_096;
@@ -42,8 +42,8 @@ public final class SharedSecret {
     private static final String ALGORITHM = "HmacSHA256";
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /// The side of a connection that proves something. It is part of the proof, so nobody can send
-    /// a proof back.
+    /// The side of the connection that gives a proof. It is part of the MAC, which prevents
+    /// reflection attacks.
     private enum Side {
         DIALLING("balsa member that dials"),
         DIALLED("balsa member that was dialled");
@@ -61,19 +61,19 @@ public final class SharedSecret {
         this.keys = keys;
     }
 
-    /// One secret, or the old and the new one while it is being replaced. Both are accepted.
+    /// One secret, or the old and the new one during rotation. Both are accepted.
     ///
     /// @param secrets 16 to 1024 visible ASCII characters each
-    /// @throws IllegalArgumentException when a secret is invalid
+    /// @throws IllegalArgumentException if a secret is invalid
     public static SharedSecret of(String... secrets) {
         var all = List.of(secrets);
         if (all.isEmpty()
                 || all.size() > SECRETS_MAX
                 || !all.stream().allMatch(secret -> USABLE.matcher(secret).matches())) {
             throw new IllegalArgumentException(
-                    "a shared secret is 16 to 1024 visible characters on one line, as openssl rand"
-                            + " -hex 32 makes them; while it is replaced, a second line has the"
-                            + " other one");
+                    "a shared secret must be 16 to 1024 visible characters on one"
+                            + " line, such as the output of openssl rand -hex 32; during"
+                            + " rotation, a second line holds the other secret");
         }
         return new SharedSecret(
                 all.stream()
@@ -81,9 +81,9 @@ public final class SharedSecret {
                         .toList());
     }
 
-    /// Reads `file`, with one secret on each line.
+    /// Reads `file`, with one secret per line.
     ///
-    /// @throws IOException when it contains none or cannot be read; the message says what to do
+    /// @throws IOException if it contains none or cannot be read; the message says what to do
     public static SharedSecret read(Path file) throws IOException {
         try {
             var text = Files.size(file) > FILE_BYTES_MAX ? "" : Files.readString(file, UTF_8);
@@ -94,41 +94,42 @@ public final class SharedSecret {
                             .toArray(String[]::new));
         } catch (CharacterCodingException | IllegalArgumentException unusable) {
             throw new IOException(
-                    "%s holds no shared secret: write 16 to 1024 visible characters into it, as"
+                    ("%s contains no valid shared secret: it must be 16 to 1024"
+                                            + " visible characters, such as")
                                     .formatted(file)
-                            + " openssl rand -hex 32 makes them; while it is replaced, a second"
-                            + " line has the other one",
+                            + " the output of openssl rand -hex 32; during rotation, a second"
+                            + " line holds the other secret",
                     unusable);
         } catch (IOException unreadable) {
             throw new IOException(
-                    "%s cannot be read (%s): name a file that can".formatted(file, unreadable),
+                    "%s cannot be read (%s): specify a readable file".formatted(file, unreadable),
                     unreadable);
         }
     }
 
-    /// A random number for the other side to use in its proof.
+    /// A random challenge for the other side's proof.
     public static ByteString nonce() {
         var bytes = new byte[NONCE_BYTES];
         RANDOM.nextBytes(bytes);
         return ByteString.copyFrom(bytes);
     }
 
-    /// Does it have the right length?
+    /// Whether `bytes` has the length of a nonce.
     public static boolean isNonce(ByteString bytes) {
         return bytes.size() == NONCE_BYTES;
     }
 
-    /// The proofs with which the called member answers `hello`, one for each secret that it knows.
+    /// The proofs with which the accepting member responds to `hello`, one for each of its secrets.
     ///
-    /// @param nonce the random number of the called member
+    /// @param nonce the accepting member's nonce
     public List<ByteString> answer(Hello hello, ByteString nonce) {
         return keys.stream()
                 .map(key -> ByteString.copyFrom(proof(key, Side.DIALLED, hello, nonce)))
                 .toList();
     }
 
-    /// The proof with which the caller, who sent `hello`, answers that; null if the other side
-    /// knows none of its secrets.
+    /// The proof that the dialling member, which sent `hello`, returns for `response`; null if the
+    /// other side knows none of its secrets.
     @Nullable
     public ByteString confirm(Hello hello, Hello answer) {
         for (var key : keys) {
@@ -140,9 +141,9 @@ public final class SharedSecret {
         return null;
     }
 
-    /// Does the `hello` of the caller prove that it knows one of the secrets?
+    /// Whether the dialling member's `hello` proves that it knows one of the secrets.
     ///
-    /// @param nonce the random number that the caller was sent
+    /// @param nonce the nonce that it was sent
     public boolean isProven(Hello hello, ByteString nonce) {
         return keys.stream().anyMatch(key -> holds(hello, proof(key, Side.DIALLING, hello, nonce)));
     }
@@ -173,7 +174,7 @@ public final class SharedSecret {
             mac.update(nonce.asReadOnlyByteBuffer());
             return mac.doFinal();
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, missing);
+            throw new IllegalStateException("every JVM supports " + ALGORITHM, missing);
         }
     }
 

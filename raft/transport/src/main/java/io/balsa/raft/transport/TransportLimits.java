@@ -2,13 +2,13 @@ package io.balsa.raft.transport;
 
 /// Limits for frames, queues and connections.
 ///
-/// @param frameBytesTarget when its messages reach this size, a frame is sent; a larger message is
-///   sent alone
-/// @param frameBytesMax the largest frame that is sent and accepted; the same on all members of a
-///   cluster, and larger than any entry
-/// @param queuedMessagesMax the most messages that wait for one member
-/// @param queuedBytesMax the most payload bytes that wait for one member
-/// @param connectionsMax the most connections that are accepted at a time
+/// @param frameBytesTarget the size at which a batch of messages is sent as a frame; a larger
+///   message is sent alone
+/// @param frameBytesMax the maximum frame size, sent or received; must be the same on all members
+///   and larger than any entry
+/// @param queuedMessagesMax the maximum number of messages queued for one member
+/// @param queuedBytesMax the maximum payload bytes queued for one member
+/// @param connectionsMax the maximum number of inbound connections
 public record TransportLimits(
         int frameBytesTarget,
         int frameBytesMax,
@@ -29,8 +29,8 @@ public record TransportLimits(
                 || queuedBytesMax <= 0
                 || connectionsMax <= 0) {
             throw new IllegalArgumentException(
-                    "limits are positive, a frame's target is at most its maximum, and that at most"
-                            + " "
+                    "limits must be positive, frameBytesTarget at most frameBytesMax,"
+                            + " and frameBytesMax at most "
                             + FRAME_BYTES_LIMIT);
         }
     }

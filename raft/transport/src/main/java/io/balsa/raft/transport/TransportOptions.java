@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param limits its limits
 /// @param timing its timeouts
-/// @param credentials for mutual TLS: both sides of every connection must show a certificate signed
-///   by an authority that the other side trusts, and that of the called member must be valid for
-///   its host name. Null for connections without TLS. The caller closes them, after the transport
+/// @param credentials for mutual TLS: both sides of every connection must present a certificate
+///   from a CA that the other side trusts, and the accepting member's must be valid for its host
+///   name. Null for plaintext. The caller closes them, after the transport
 /// @param secret a secret that all members share, with or without TLS; null for none. With neither
-///   TLS nor a secret, anybody can pretend to be a member
-/// @param applicationVersion what this application understands: a number that grows with its
-///   versions. Other members can ask their transport for it
+///   TLS nor a secret, anyone can impersonate a member
+/// @param applicationVersion the application's feature version, which increases with its releases.
+///   Other members can read it from their transport
 public record TransportOptions(
         TransportLimits limits,
         TransportTiming timing,

@@ -2,15 +2,16 @@ package io.balsa.raft.transport;
 
 import io.balsa.raft.node.metrics.Histogram;
 
-/// What a transport has done since it was opened.
+/// A transport's counters since it was opened.
 ///
-/// @param roundTrips until other members answered pings
+/// @param roundTrips the round-trip times of pings
 public record TransportStatistics(
         Sent sent, Received received, Connections connections, Histogram roundTrips) {
     /// Sent data.
     ///
-    /// @param bytes the bytes of these frames
-    /// @param messagesDropped messages dropped because there was no connection or no room
+    /// @param bytes the size of these frames
+    /// @param messagesDropped messages dropped because there was no connection or the queue was
+    ///   full
     public record Sent(long frames, long messages, long bytes, long messagesDropped) {}
 
     /// Received data.
@@ -19,10 +20,11 @@ public record TransportStatistics(
     /// @param framesRejected malformed frames, of which nothing was delivered
     public record Received(long frames, long messages, long bytes, long framesRejected) {}
 
-    /// Closed and refused connections.
+    /// Lost and rejected connections.
     ///
-    /// @param lost connections to other members that failed or were given up
-    /// @param handshakesRejected refused by this member, in either direction
-    /// @param connectionsRejected connections that did not use this protocol
+    /// @param lost connections to other members that failed or timed out
+    /// @param handshakesRejected handshakes that this member rejected, in either direction
+    /// @param connectionsRejected inbound connections closed before the handshake: wrong protocol,
+    ///   TLS failure, timeout or connection limit
     public record Connections(long lost, long handshakesRejected, long connectionsRejected) {}
 }

@@ -4,11 +4,12 @@ import java.util.concurrent.TimeUnit;
 
 /// The timeouts of a transport, in nanoseconds.
 ///
-/// @param connectNanos the time for connecting to a member, until it has identified itself
-/// @param pingNanos the time between two pings to a connected member
-/// @param pingsMissedMax after this many unanswered pings, a connection is closed
-/// @param backoffMinNanos the wait before connecting to a member again for the first time
-/// @param backoffMaxNanos the wait before connecting to it again after many failures
+/// @param connectNanos the timeout for connecting to a member, including the handshake
+/// @param pingNanos the interval between pings to a connected member
+/// @param pingsMissedMax the number of ping intervals without a response after which a connection
+///   is closed
+/// @param backoffMinNanos the initial reconnection backoff
+/// @param backoffMaxNanos the maximum reconnection backoff
 public record TransportTiming(
         long connectNanos,
         long pingNanos,
@@ -26,7 +27,8 @@ public record TransportTiming(
                 || backoffMinNanos <= 0
                 || backoffMaxNanos < backoffMinNanos) {
             throw new IllegalArgumentException(
-                    "times are positive, and the shortest back-off is at most the longest");
+                    "durations must be positive, and the minimum backoff must not"
+                            + " exceed the maximum");
         }
     }
 

@@ -1,7 +1,7 @@
-/// The transport between members, without the protocol that carries its frames.
+/// The peer transport, independent of the protocol that carries its frames.
 ///
-/// Start with [io.balsa.raft.transport.socket.SocketTransport]. `transport.proto` describes and
-/// explains the messages. A [io.balsa.raft.transport.protocol.TransportProtocol] carries them.
+/// Start with [io.balsa.raft.transport.socket.SocketTransport]. `transport.proto` documents the
+/// messages. A [io.balsa.raft.transport.protocol.TransportProtocol] carries them.
 @NullMarked
 package io.balsa.raft.transport;
 

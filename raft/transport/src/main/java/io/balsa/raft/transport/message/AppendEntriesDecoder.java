@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/// Decodes the entries of one [Wire.AppendEntries], which are stored in columns, and checks that
-/// they can be part of a log.
+/// Decodes the entries of one [Wire.AppendEntries], which are encoded in columns, and validates
+/// that they can be part of a log.
 final class AppendEntriesDecoder {
     /// More entries than any member sends in one message.
     private static final int ENTRIES_MAX = 1 << 20;
@@ -82,7 +82,7 @@ final class AppendEntriesDecoder {
             var start = MessageDecoder.entryId(columns.getTerms(i), previous.index() + 1 + place);
             demand(
                     start.index() > before.index() && start.term() >= before.term(),
-                    "terms grow along the log");
+                    "terms do not decrease along the log");
             starts.add(start);
             before = start;
         }
@@ -109,7 +109,10 @@ final class AppendEntriesDecoder {
         }
 
         void finish() throws MalformedFrame {
-            demand(passed == count, "the places of kinds ascend and exist");
+            demand(
+                    passed == count,
+                    "the positions of blank and membership entries are ascending and"
+                            + " in range");
         }
     }
 }

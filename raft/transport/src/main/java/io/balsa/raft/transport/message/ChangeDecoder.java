@@ -46,7 +46,7 @@ final class ChangeDecoder {
                             new GroupChange.AllowRevert(
                                     MemberId.of(wire.getRevert().getMember()),
                                     wire.getRevert().getAllowed());
-                    case WHAT_NOT_SET -> throw new MalformedFrame("a request for no known change");
+                    case WHAT_NOT_SET -> throw new MalformedFrame("unknown type of change request");
                 };
         return new ChangeRequest(wire.getChange(), MessageDecoder.term(wire.getTerm()), what);
     }
@@ -63,13 +63,13 @@ final class ChangeDecoder {
                     new MembershipChange.ReplaceVoters(addresses(wire), wire.getRetain());
             case REMOVE_LEARNERS -> new MembershipChange.RemoveLearners(members(wire));
             case SET_ADDRESS -> {
-                demand(wire.getMembersCount() == 1, "one member gets an address");
+                demand(wire.getMembersCount() == 1, "an address change has exactly one member");
                 var moved = wire.getMembers(0);
                 yield new MembershipChange.SetAddress(
                         MemberId.of(moved.getMember()), moved.getAddress());
             }
             case IMMEDIATE -> {
-                demand(wire.getChangesCount() == 1, "one change is made at once");
+                demand(wire.getChangesCount() == 1, "an immediate change wraps exactly one change");
                 yield new MembershipChange.Immediate(change(wire.getChanges(0)));
             }
             case BATCH -> {
@@ -80,7 +80,7 @@ final class ChangeDecoder {
                 yield new MembershipChange.Batch(changes);
             }
             case KIND_UNSPECIFIED, UNRECOGNIZED ->
-                    throw new MalformedFrame("a change of no kind known here");
+                    throw new MalformedFrame("unknown kind of membership change");
         };
     }
 
@@ -109,8 +109,7 @@ final class ChangeDecoder {
                                         MembershipFormat.decode(payload)));
                     }
                     case REJECTED -> new ChangeOutcome.Rejected(refusal(wire.getRejected()));
-                    case OUTCOME_NOT_SET ->
-                            throw new MalformedFrame("a change has no outcome known here");
+                    case OUTCOME_NOT_SET -> throw new MalformedFrame("unknown outcome of a change");
                 };
         return new ChangeResponse(wire.getChange(), outcome);
     }
@@ -148,7 +147,7 @@ final class ChangeDecoder {
             case NOT_AN_INITIAL_VOTER -> new ChangeRejection.NotAnInitialVoter(member(wire));
             case NOT_A_VOTER -> new ChangeRejection.NotAVoter(member(wire));
             case TOO_FAR_BEHIND -> new ChangeRejection.TooFarBehind(member(wire));
-            default -> throw new MalformedFrame("a refusal gives no reason known here");
+            default -> throw new MalformedFrame("unknown rejection reason");
         };
     }
 

@@ -24,13 +24,13 @@ final class FramePayloads {
     ByteBuffer take(int bytes) throws MalformedFrame {
         demand(
                 bytes >= 0 && bytes <= payloads.limit() - next,
-                "the sizes of payloads add up to what the frame holds");
+                "the payload sizes add up to the frame's payload");
         var payload = payloads.slice(next, bytes);
         next += bytes;
         return payload;
     }
 
     void finish() throws MalformedFrame {
-        demand(next == payloads.limit(), "a frame holds no payload that no message names");
+        demand(next == payloads.limit(), "every payload byte of a frame belongs to a message");
     }
 }

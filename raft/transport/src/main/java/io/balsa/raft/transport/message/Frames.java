@@ -27,7 +27,7 @@ public final class Frames {
         return new OutboundFrame(frame.build(), List.of());
     }
 
-    /// Parses a frame. Its payloads stay in `bytes`, which nobody may change from now on.
+    /// Parses a frame. Its payloads alias `bytes`, which must not be modified afterwards.
     public static Frame parse(byte[] bytes) throws MalformedFrame {
         FrameChecksum.verify(bytes);
         try {
@@ -35,7 +35,7 @@ public final class Frames {
             input.enableAliasing(true);
             return Frame.parser().parseFrom(input);
         } catch (InvalidProtocolBufferException e) {
-            throw new MalformedFrame("bytes are no frame", e);
+            throw new MalformedFrame("cannot parse the frame", e);
         }
     }
 }

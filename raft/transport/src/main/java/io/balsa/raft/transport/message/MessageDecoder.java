@@ -52,7 +52,7 @@ public final class MessageDecoder {
                 messages.add(new Incoming(group, decoder.message(envelope)));
             }
         } catch (IllegalArgumentException | BrokenInvariant e) {
-            throw new MalformedFrame("a message makes no sense", e);
+            throw new MalformedFrame("invalid message", e);
         }
         decoder.payloads.finish();
         return messages;
@@ -162,7 +162,7 @@ public final class MessageDecoder {
                 var proven = envelope.getProven();
                 yield new Message.Proven(term(proven.getTerm()), proven.getUnprovenId());
             }
-            default -> throw new MalformedFrame("an envelope holds no message known here");
+            default -> throw new MalformedFrame("an envelope holds no known message");
         };
     }
 
@@ -188,7 +188,7 @@ public final class MessageDecoder {
             case WRITABLE -> DiskState.WRITABLE;
             case FULL -> DiskState.FULL;
             case STALLED -> DiskState.STALLED;
-            case UNRECOGNIZED -> throw new MalformedFrame("a disk is in no state known here");
+            case UNRECOGNIZED -> throw new MalformedFrame("unknown disk state");
         };
     }
 
@@ -251,8 +251,7 @@ public final class MessageDecoder {
                     case TRANSFERRING ->
                             new Rejection.Transferring(
                                     MemberId.of(refused.getTransferring().getTo()));
-                    case REASON_NOT_SET ->
-                            throw new MalformedFrame("a refusal gives no reason known here");
+                    case REASON_NOT_SET -> throw new MalformedFrame("unknown rejection reason");
                 };
         return new PeerMessage.ProposalRejected(refused.getProposal(), reason);
     }
@@ -280,7 +279,7 @@ public final class MessageDecoder {
                     case COMPLETE -> Outcome.COMPLETE;
                     case REJECTED -> Outcome.REJECTED;
                     case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
-                            throw new MalformedFrame("an answer gives no outcome known here");
+                            throw new MalformedFrame("unknown outcome of a snapshot chunk");
                 };
         return new SnapshotAck(
                 term(ack.getTerm()),
@@ -323,8 +322,12 @@ public final class MessageDecoder {
     }
 
     static long natural(long value, String name) throws MalformedFrame {
-        if (value < 0 || value > Ballot.TERM_MAX) { // The words only then: this is often asked.
-            demand(false, "%s is not negative nor beyond 2^62: %d".formatted(name, value));
+        if (value < 0
+                || value
+                        > Ballot
+                                .TERM_MAX) { // Formats the message only on failure: this is a hot
+                                             // path.
+            demand(false, "%s is between 0 and 2^62: %d".formatted(name, value));
         }
         return value;
     }

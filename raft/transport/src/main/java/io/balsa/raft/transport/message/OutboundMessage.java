@@ -23,7 +23,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Protocol protocol -> {
                 check(
                         named(protocol.message()) == protocol.entries().size(),
-                        "a message carries the entries that it names");
+                        "a message carries the entries that it refers to");
                 for (Entry entry : protocol.entries()) {
                     bytes += PAYLOAD_BYTES + entry.payloadBytes();
                 }

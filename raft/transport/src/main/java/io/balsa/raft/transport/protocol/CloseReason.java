@@ -4,15 +4,15 @@ package io.balsa.raft.transport.protocol;
 public enum CloseReason {
     /// The stream is no longer needed.
     DONE,
-    /// The other side did not identify itself in time.
+    /// The other side did not complete the handshake in time.
     SILENT,
-    /// The two members do not belong together.
+    /// The handshake was rejected.
     HANDSHAKE_REJECTED,
     /// The received data is invalid.
     MALFORMED,
     /// The received data is larger than allowed.
     OVERSIZE,
-    /// The other side does not read its answers.
+    /// The other side does not read its responses.
     NOT_READING,
     /// The same member has opened a newer stream for this traffic.
     REPLACED,

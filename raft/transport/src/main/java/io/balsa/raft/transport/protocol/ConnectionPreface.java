@@ -9,7 +9,7 @@ import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /// The protocols that members can use, and the first bytes of each. If two members use different
-/// protocols, both can say so, as far as the other one understands it.
+/// protocols, both report the mismatch, as far as the other side can understand the report.
 public enum ConnectionPreface implements ProtocolDetector {
     /// HTTP/2 begins with its preface (RFC 9113 §3.4).
     GRPC("grpc", "HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"),
@@ -38,7 +38,7 @@ public enum ConnectionPreface implements ProtocolDetector {
         this.opening = opening;
     }
 
-    /// The first bytes of the side that opens a connection.
+    /// The first bytes that the dialling side sends.
     public String opening() {
         return opening;
     }
@@ -52,8 +52,8 @@ public enum ConnectionPreface implements ProtocolDetector {
                 : verdict;
     }
 
-    /// Judges the first bytes of a connection to a member with this protocol. Null if they are from
-    /// none of the three protocols.
+    /// Classifies the first bytes of a connection to a member that uses this protocol. Null if they
+    /// belong to none of the three protocols.
     public @Nullable Verdict judgeMember(ByteBuf heard) {
         var isUnclear = false;
         for (var preface : values()) {
@@ -75,7 +75,7 @@ public enum ConnectionPreface implements ProtocolDetector {
         return new Verdict.Rejected(why, farewell(other));
     }
 
-    /// gRPC begins to send HTTP/2 at once, so nothing can be said in another protocol.
+    /// gRPC starts sending HTTP/2 immediately, so no error can be sent in another protocol.
     private ByteBuf farewell(ConnectionPreface other) {
         if (this == GRPC) {
             return Unpooled.EMPTY_BUFFER;
@@ -84,7 +84,7 @@ public enum ConnectionPreface implements ProtocolDetector {
         return other == GRPC ? goAway(words) : badRequest(words);
     }
 
-    /// Empty settings, then the reason for closing.
+    /// An empty SETTINGS frame, then a GOAWAY with the reason.
     private static ByteBuf goAway(String words) {
         var frames = Unpooled.buffer();
         frames.writeMedium(0).writeByte(FRAME_SETTINGS).writeByte(0).writeInt(0);
@@ -108,15 +108,15 @@ public enum ConnectionPreface implements ProtocolDetector {
         return Unpooled.copiedBuffer(answer, US_ASCII);
     }
 
-    /// What another client may be, judging by its first bytes.
+    /// Guesses the kind of client from its first bytes.
     private String guess(ByteBuf heard) {
         var length = Math.min(heard.readableBytes(), TOLD_BYTES_MAX);
         var said = text(heard, length);
         if (said.contains("HTTP/1") || said.matches("(?s)(GET|POST|PUT|HEAD|DELETE) .*")) {
-            return "it speaks HTTP/1, and only members talk here; clients use the client port";
+            return "it speaks HTTP/1, but this is the peer port; clients use the" + " client port";
         }
         if (heard.getByte(heard.readerIndex()) == TLS_HANDSHAKE) {
-            return "it speaks TLS, and this port does not; compare the TLS settings of members";
+            return "it speaks TLS, but this port does not; compare the members' TLS" + " settings";
         }
         return "it does not speak %s, its first bytes are %s"
                 .formatted(spoken, ByteBufUtil.hexDump(heard, heard.readerIndex(), length));

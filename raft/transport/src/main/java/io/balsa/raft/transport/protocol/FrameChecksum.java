@@ -32,6 +32,6 @@ public final class FrameChecksum {
         var checksum = new CRC32C();
         checksum.update(frame, 0, end);
         var sent = ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).getInt(end + 1);
-        demand(sent == (int) checksum.getValue(), "a frame arrives as it was sent");
+        demand(sent == (int) checksum.getValue(), "a frame matches its checksum");
     }
 }

@@ -2,7 +2,7 @@ package io.balsa.raft.transport.protocol;
 
 /// Sends frames to one other process, in order. Runs on the event loop only.
 public interface FrameStream {
-    /// Is there room for another frame? Writing without room takes memory.
+    /// Whether another frame can be written without buffering it.
     boolean isReady();
 
     void write(OutboundFrame frame);

@@ -8,20 +8,21 @@ import java.util.concurrent.TimeUnit;
 
 /// Closes a connection so that the other side can read the last message.
 ///
-/// If a connection is closed while unread data is waiting, the system resets it, and the other side
-/// may never see the message. So the other side closes first, or has had the time to.
+/// If a connection is closed with unread data, the kernel resets it, and the other side may never
+/// see the message. So this half-closes it and waits briefly for the other side to close first.
 public final class GracefulClose {
     /// How long the other side has to read the message.
     private static final long MILLIS_MAX = 1_000;
 
     private GracefulClose() {}
 
-    /// Sends `words`, nothing more, and then closes `channel`.
+    /// Sends `message`, and then closes `channel`.
     public static void say(Channel channel, Object words) {
         channel.writeAndFlush(words).addListener(_ -> hangUp(channel));
     }
 
-    /// The same from a handler's place in the pipeline, so that later handlers do not see `words`.
+    /// The same from a handler's position in the pipeline, so that later handlers do not see
+    /// `message`.
     public static void say(ChannelHandlerContext context, Object words) {
         context.writeAndFlush(words).addListener(_ -> hangUp(context.channel()));
     }

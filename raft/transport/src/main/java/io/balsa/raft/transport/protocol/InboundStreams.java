@@ -4,9 +4,9 @@ import io.netty.channel.ChannelHandler;
 
 /// Accepts streams from other processes. Runs on the event loop only.
 public interface InboundStreams {
-    /// A new stream from another process.
+    /// Registers a new inbound stream.
     ///
-    /// @param address the address of the other side, for messages
+    /// @param address the remote address, for log messages
     InboundStream receive(FrameStream stream, Object address);
 
     /// A handler for the pipeline of a listening socket. It accepts only connections that

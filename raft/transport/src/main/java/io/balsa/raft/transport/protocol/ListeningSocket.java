@@ -31,11 +31,11 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
         this.accepted = accepted;
     }
 
-    /// Begins to listen. A connection without traffic for half a minute is closed.
+    /// Starts listening. A connection that is idle for 30 s is closed.
     ///
     /// @param connectionFilter from [InboundStreams#connectionFilter]
-    /// @param furnish adds the protocol's handlers to the pipeline of an accepted connection
-    /// @throws IOException when it cannot listen at `address`
+    /// @param initializer adds the protocol's handlers to the pipeline of an accepted connection
+    /// @throws IOException if it cannot listen on `address`
     public static ListeningSocket open(
             InetSocketAddress address,
             SocketEventLoop eventLoop,

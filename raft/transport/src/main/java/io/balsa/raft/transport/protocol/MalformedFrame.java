@@ -22,7 +22,7 @@ public final class MalformedFrame extends Exception {
 
     public static void demand(boolean condition, String rule) throws MalformedFrame {
         if (!condition) {
-            throw new MalformedFrame("broken rule: " + rule);
+            throw new MalformedFrame("protocol violation, expected: " + rule);
         }
     }
 }

@@ -105,16 +105,16 @@ public final class OutboundChannel {
         early.clear();
     }
 
-    /// The listener for what comes back.
+    /// The listener for inbound events.
     public StreamListener answers() {
-        return requireNonNull(answers, "nothing comes back before it is opened");
+        return requireNonNull(answers, "the channel is opened before it receives events");
     }
 
     public boolean isClosed() {
         return isClosed;
     }
 
-    /// Is it connected, with room for a frame?
+    /// Whether it is connected and writable.
     public boolean isReady() {
         return isConnected && requireNonNull(channel).isWritable();
     }
@@ -135,7 +135,7 @@ public final class OutboundChannel {
         }
     }
 
-    /// Closes it without a report.
+    /// Closes it without notifying the listener.
     public void close() {
         isClosed = true;
         isConnected = false;
@@ -145,7 +145,7 @@ public final class OutboundChannel {
         }
     }
 
-    /// Why a socket failed, in plain words.
+    /// Describes why a socket failed.
     public static String reason(Throwable cause) {
         return TlsFailures.explain(cause)
                 .orElse(requireNonNullElse(cause.getMessage(), cause.toString()));

@@ -58,7 +58,7 @@ public final class OutboundFrame {
         try (var stream = new ByteBufOutputStream(out)) {
             drainTo(stream);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // Memory has no such failures.
+            throw new UncheckedIOException(e); // Cannot happen with an in-memory stream.
         }
     }
 

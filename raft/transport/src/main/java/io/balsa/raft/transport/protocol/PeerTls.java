@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// TLS between members. Both sides show a certificate.
+/// Mutual TLS between members.
 ///
-/// @param dialling for connections to other members; the protocol must check that the certificate
-///   is valid for the host name
-/// @param listening for accepted connections; the transport adds it
+/// @param client for outbound connections; the protocol must verify the host name
+/// @param server for inbound connections; the transport installs it
 public record PeerTls(NettyTls dialling, NettyTls listening) {
     /// Null if members do not use TLS.
     public static @Nullable PeerTls of(@Nullable Credentials credentials, List<String> spoken) {

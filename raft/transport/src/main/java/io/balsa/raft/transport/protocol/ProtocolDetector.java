@@ -2,11 +2,11 @@ package io.balsa.raft.transport.protocol;
 
 import io.netty.buffer.ByteBuf;
 
-/// Recognises a protocol by the first bytes of a connection, and answers connections that use
+/// Detects a protocol from the first bytes of a connection, and rejects connections that use
 /// another one.
 public interface ProtocolDetector {
-    /// Judges the first bytes of a connection, without consuming them. Called again with more bytes
-    /// as long as the verdict is [Verdict.NeedMoreBytes].
+    /// Classifies the first bytes of a connection, without consuming them. Called again with more
+    /// bytes as long as the verdict is [Verdict.NeedMoreBytes].
     Verdict judge(ByteBuf heard);
 
     /// What to do with a connection.
@@ -19,9 +19,9 @@ public interface ProtocolDetector {
 
         /// It uses another protocol, and is closed.
         ///
-        /// @param why a sentence for the log
-        /// @param farewell what to send before closing, in a protocol that the other side should
-        ///   understand; may be empty
+        /// @param why the reason, for the log
+        /// @param closeMessage what to send before closing, in a protocol that the other side
+        ///   should understand; may be empty
         record Rejected(String why, ByteBuf farewell) implements Verdict {}
     }
 }

@@ -14,10 +14,10 @@ import java.util.zip.CheckedOutputStream;
 
 /// A reusable buffer for encoding frames, one after the other. Not thread-safe.
 public final class ScratchBuffer {
-    /// Enough for most frames, which are then sent in one piece. Larger ones are sent in several.
+    /// Enough to write most frames in one chunk. Larger ones are written in several.
     private static final int USUAL_BYTES = 256 << 10;
 
-    /// Room for a tag with a length, and a checksum.
+    /// Space for a tag with a length, and a checksum.
     private static final int BYTES_MIN = 16;
 
     private static final int PAYLOADS = Frame.PAYLOADS_FIELD_NUMBER;

@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// The thread of a transport, and its kind of sockets: epoll where available.
+/// The I/O thread of a transport, and its socket implementation: epoll where available.
 ///
-/// One thread is enough: messages are few, because they are sent in batches, and each further
-/// thread would cost wake-ups.
+/// One thread is enough: messages are batched, so there are few of them, and each further thread
+/// would cost wake-ups.
 public record SocketEventLoop(
         MultiThreadIoEventLoopGroup group,
         Class<? extends Channel> socket,
@@ -52,7 +52,7 @@ public record SocketEventLoop(
         return (SingleThreadEventLoop) group.next();
     }
 
-    /// Completes when the thread has ended, for whatever reason.
+    /// Completes when the thread has terminated, for any reason.
     public CompletableFuture<Void> end() {
         var end = new CompletableFuture<Void>();
         group.terminationFuture().addListener(_ -> end.complete(null));

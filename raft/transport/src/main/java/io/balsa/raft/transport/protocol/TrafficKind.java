@@ -4,8 +4,8 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.transport.v1.Wire;
 
-/// The kinds of traffic between two members. Each has its own connections, so that a backlog of one
-/// does not delay the others.
+/// The kinds of traffic between two members. Each has its own connections, to avoid head-of-line
+/// blocking.
 public enum TrafficKind {
     /// Votes and heartbeats. Rare and small.
     LEADERSHIP(Wire.Traffic.LEADERSHIP),
@@ -32,7 +32,7 @@ public enum TrafficKind {
                 return traffic;
             }
         }
-        throw new MalformedFrame("this kind of traffic is not known here");
+        throw new MalformedFrame("unknown kind of traffic");
     }
 
     public static TrafficKind of(PeerMessage message) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// Carries frames from one process to another: gRPC, HTTP or TCP, for the transport.
+/// Carries the transport's frames from one process to another: gRPC, HTTP or TCP.
 ///
-/// It makes no decisions. The transport decides who may connect, and how long to wait.
+/// It has no policy: the transport decides who may connect, and owns the timeouts.
 public interface TransportProtocol {
     /// One short word, for names of threads.
     String name();
@@ -16,12 +16,12 @@ public interface TransportProtocol {
         return List.of();
     }
 
-    /// Does each frame name its sender? Otherwise only the first frame of a stream does.
+    /// Whether each frame identifies its sender. Otherwise only the first frame of a stream does.
     boolean sendsHelloWithEachFrame();
 
-    /// Begins to listen for other members, and passes their connections to `inboundStreams`.
+    /// Starts listening for other members, and passes their connections to `inboundStreams`.
     ///
-    /// @throws IOException when it cannot listen at `address`
+    /// @throws IOException if it cannot listen on `address`
     Acceptor listen(
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException;
@@ -34,14 +34,14 @@ public interface TransportProtocol {
         /// The port. If port 0 was requested, the one that the operating system chose.
         int port();
 
-        /// Stops listening, and closes open connections after a short time for last messages.
+        /// Stops listening, and closes open connections after a short grace period.
         void close();
     }
 
     /// A stream to another member.
     interface OutboundStream extends FrameStream {
-        /// Connects. Everything that happens is reported to `answers`, on the event loop. Frames
-        /// may be written at once.
+        /// Connects. All events are reported to `listener`, on the event loop. Frames may be
+        /// written immediately.
         void open(StreamListener answers);
     }
 
@@ -49,7 +49,7 @@ public interface TransportProtocol {
     interface StreamListener {
         void onFrame(byte[] frame);
 
-        /// There is room again after [FrameStream#isReady()] was false.
+        /// The stream is writable again after [FrameStream#isReady()] was false.
         void onReady();
 
         /// The stream has ended, for whatever reason. The last call.

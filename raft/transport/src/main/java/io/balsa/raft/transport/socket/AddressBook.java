@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The addresses of other members, from the most to the least reliable source: the memberships in
-/// the groups' logs, the configuration, and what a member said when it connected. With the last, a
-/// new member can answer a leader that it does not know yet.
+/// the groups' logs, the configuration, and what a member advertised when it connected. The last
+/// lets a new member respond to a leader that it does not know yet.
 ///
-/// Protected by the lock of [MemberRoutes].
+/// Guarded by the lock of [MemberRoutes].
 final class AddressBook {
-    /// Beyond this number, unknown callers cannot all be members.
+    /// The maximum number of advertised addresses; more callers than this cannot all be members.
     private static final int CALLERS_MAX = 64;
 
     private final MemberId self;
@@ -67,13 +67,13 @@ final class AddressBook {
         memberships.put(group, new TreeMap<>(addresses));
     }
 
-    /// `member` has connected, and says that its address is `address`. Returns false if that is
-    /// known.
+    /// Records the address that `member` advertised when it connected. Returns false if it is
+    /// unchanged.
     boolean meet(MemberId member, PeerAddress address) {
         return !address.equals(callers.put(member, address));
     }
 
-    /// Is `member` in a log or in the configuration? Its own claim does not count.
+    /// Whether `member` is in a log or in the configuration. Its own claim does not count.
     boolean names(MemberId member) {
         return configured.containsKey(member)
                 || memberships.values().stream().anyMatch(known -> known.containsKey(member));
@@ -102,8 +102,8 @@ final class AddressBook {
         return all;
     }
 
-    /// According to the log, is another member at `place`, which the configuration does not move
-    /// elsewhere? And this member itself knows that no other one is at its own address.
+    /// Whether the log has another member at `place` that the configuration does not move
+    /// elsewhere. This member's own logged address never counts as taken.
     private boolean isTaken(PeerAddress place, SortedMap<MemberId, PeerAddress> logged) {
         return logged.entrySet().stream()
                 .filter(there -> there.getValue().equals(place) && !there.getKey().equals(self))
@@ -132,7 +132,7 @@ final class AddressBook {
             if (known == null) {
                 rateLimitedLog.warn(
                         "address " + member,
-                        "member %s cannot be reached: %s; set its address in the group"
+                        ("member %s is unreachable: %s; update its address in the" + " membership")
                                 .formatted(member, e.getMessage()));
             }
             return known;

@@ -45,12 +45,12 @@ record ConnectionContext(
         try {
             loop().execute(task);
         } catch (RejectedExecutionException _) {
-            // The transport was closed, so everything that waits is lost.
+            // The transport was closed, so queued work is dropped.
         }
     }
 
-    /// Looks up the host name in `address`, which blocks, and then calls `then` on the event loop:
-    /// with one of its addresses, another one for each attempt, or with null if there is none.
+    /// Resolves the host name in `address` on another thread, and then calls `then` on the event
+    /// loop: with one of its addresses, rotating with each attempt, or with null if there is none.
     void resolve(PeerAddress address, int attempt, Consumer<@Nullable InetSocketAddress> then) {
         Thread.startVirtualThread(() -> {
             var resolved = resolve(address, attempt);

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Checks new connections at the listening socket, and refuses those that do not begin as members
-/// do: port scanners, browsers, and clients with the wrong port. With TLS, it also refuses
-/// connections without a certificate.
+/// Filters new connections at the listening socket, and rejects those that do not begin with the
+/// peer protocol: port scanners, browsers, and clients that use the wrong port. With TLS, it also
+/// rejects connections without a certificate.
 final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     private final ProtocolDetector detector;
     private final ConnectionLimiter connections;
@@ -50,7 +50,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         var connection = (Channel) accepted;
         if (connection.remoteAddress() == null || (connections.isFull() && !makeRoom(connection))) {
-            connection.unsafe().closeForcibly(); // Gone already, or one too many.
+            connection.unsafe().closeForcibly(); // Already closed, or over the limit.
             return;
         }
         connections.add(connection);
@@ -62,19 +62,22 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(connection);
     }
 
-    /// Returns whether there is room now.
+    /// Evicts a connection. Returns whether there is capacity now.
     private boolean makeRoom(Channel newest) {
-        var places = "there are %d connections, the most allowed".formatted(connections.max());
+        var places = "the limit of %d connections is reached".formatted(connections.max());
         var weakest = connections.takeWeakest();
         if (weakest == null) {
-            turnAway(newest, "connections", places + ", and all are of members that are known");
+            turnAway(newest, "connections", places + ", and all belong to known members");
             return false;
         }
         turnAway(
                 weakest,
                 "connections",
-                places + ", and this one was closed for a newer one; find out who opens so many");
-        weakest.unsafe().close(weakest.voidPromise()); // TLS would take its time to say goodbye.
+                places
+                        + ", so this one was evicted for a newer one; find out what opens"
+                        + " so many");
+        weakest.unsafe()
+                .close(weakest.voidPromise()); // Skips TLS's close_notify, which takes time.
         return true;
     }
 
@@ -88,7 +91,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                         + why);
     }
 
-    /// Waits for the first bytes. Removes itself when they are right.
+    /// Waits for the connection preface, and removes itself once it is accepted.
     private final class Greeting extends ByteToMessageDecoder {
         private @Nullable Future<?> patience;
         private boolean isTurnedAway;
@@ -104,7 +107,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
 
         private void onImpatient(ChannelHandlerContext context) {
             if (!isTurnedAway) {
-                turnAway(context.channel(), "silence", "it said nothing");
+                turnAway(context.channel(), "silence", "it sent nothing before the timeout");
             }
             var _ = context.close();
         }
@@ -116,7 +119,10 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                     && !isTurnedAway) {
                 isTurnedAway = true;
                 var why = TlsFailures.explain(handshake.cause());
-                turnAway(context.channel(), "tls", why.orElse("it left while TLS was agreed on"));
+                turnAway(
+                        context.channel(),
+                        "tls",
+                        why.orElse("it disconnected during the TLS handshake"));
             }
             context.fireUserEventTriggered(event);
         }

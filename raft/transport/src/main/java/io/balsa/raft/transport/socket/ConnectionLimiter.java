@@ -8,14 +8,13 @@ import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Limits the connections from other processes, and chooses which one to close when there are too
-/// many.
+/// Limits inbound connections, and chooses which one to evict when there are too many.
 ///
-/// It closes connections that have not identified themselves first, then those of unknown members,
-/// and of these the oldest. Connections of known members stay. So nobody can block the port for
-/// members. Runs on the event loop only.
+/// It evicts connections that have not completed the handshake first, then those of unknown
+/// members, oldest first. Connections of known members are never evicted, so an attacker cannot
+/// lock members out. Runs on the event loop only.
 final class ConnectionLimiter {
-    /// What is known about a connection, from the first to be closed to those that stay.
+    /// What is known about a connection, in eviction order.
     private enum Caller {
         SILENT,
         UNKNOWN_MEMBER,
@@ -46,7 +45,7 @@ final class ConnectionLimiter {
         return connections.size() >= max;
     }
 
-    /// Removes the connection to close; null if all belong to known members.
+    /// Removes the connection to evict; null if all belong to known members.
     @Nullable Channel takeWeakest() {
         Map.Entry<SocketAddress, Connection> first = null;
         for (var entry : connections.entrySet()) {
@@ -68,7 +67,7 @@ final class ConnectionLimiter {
         channel.closeFuture().addListener(_ -> connections.remove(address, connection));
     }
 
-    /// The caller from `address` has identified itself, with all required proofs.
+    /// The caller from `address` has completed the handshake, with all required proofs.
     void onGreeted(Object address, boolean isKnown) {
         var connection = connections.get(address);
         if (connection != null) {

@@ -6,18 +6,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Lets senders write in turns, one in each task of the event loop.
+/// Lets senders write round-robin, one per event loop task.
 ///
-/// A protocol may pass frames to the socket in a separate task, as gRPC does. With turns, the first
-/// frame is sent before the next one is encoded. A leader needs its first follower's answer sooner
-/// than its last.
+/// A protocol may pass frames to the socket in a separate task, as gRPC does. This way, the first
+/// frame is sent before the next one is encoded. A leader needs its first follower's response
+/// sooner than its last.
 final class FlushScheduler {
     private final Executor loop;
 
     /// Contains each sender at most once.
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
-    /// True while a task for the next one is scheduled.
+    /// True while a task for the next sender is scheduled.
     private final AtomicBoolean isDue = new AtomicBoolean();
 
     /// @param loop runs tasks in order, one after the other
@@ -25,7 +25,7 @@ final class FlushScheduler {
         this.loop = loop;
     }
 
-    /// Runs `flush` on the event loop when its turn comes. Can be called on any thread.
+    /// Queues `flush` to run on the event loop. Can be called on any thread.
     void add(Runnable flush) {
         waiting.add(flush);
         askForTurn();

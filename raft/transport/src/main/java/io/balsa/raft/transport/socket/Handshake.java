@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/// Decides whether two members belong together. Both sides check the same.
+/// Validates the handshake between two members. Both sides run the same checks.
 ///
-/// @param address the address of this member for other members, as `host:port`; empty if unknown
-/// @param clientAddress its address for clients; empty if unknown
-/// @param applicationVersion what the application of this member understands
+/// @param address this member's peer address, as `host:port`; empty if unknown
+/// @param clientAddress its client address; empty if unknown
+/// @param applicationVersion the feature version of its application
 /// @param secret the secret that both sides must know; null for none
 record Handshake(
         Identity self,
@@ -27,17 +27,17 @@ record Handshake(
         Supplier<String> clientAddress,
         int applicationVersion,
         @Nullable SharedSecret secret) {
-    /// The newest version that this program speaks.
+    /// The newest protocol version that this release speaks.
     static final int PROTOCOL = 1;
 
-    /// The oldest one. Raise it only when no group can still have a member without a newer one.
+    /// The oldest one. Raise it only when no supported upgrade path has a member that needs it.
     static final int OLDEST_PROTOCOL = 1;
 
     private static final int ADDRESS_CHARACTERS_MAX = 300;
     private static final String SECRET_REMEDY = "give all members the same shared secret";
 
-    /// The first message to a member that this one calls. Without a secret, also the answer to a
-    /// caller.
+    /// The first message on an outbound connection. Without a secret, also the response on an
+    /// inbound one.
     Hello hello(MemberId to, TrafficKind traffic) {
         var hello = greeting(to.value(), traffic.wire().getNumber());
         return secret == null ? hello.build() : hello.setNonce(SharedSecret.nonce()).build();
@@ -56,8 +56,8 @@ record Handshake(
                 .setClientAddress(clientAddress.get());
     }
 
-    /// The answer to `hello` if a secret is needed: the proof that this member knows it, and
-    /// `nonce`, which the caller must use in its own proof.
+    /// The response to `hello` if a secret is required: this member's proof, and `nonce`, which the
+    /// caller must use in its own proof.
     Hello challenge(Hello hello, ByteString nonce) {
         return greeting(hello.getFrom(), hello.getTrafficValue())
                 .setNonce(nonce)
@@ -65,7 +65,7 @@ record Handshake(
                 .build();
     }
 
-    /// The greeting of the caller, who first sent `hello`, from now on; null if `answer` shows that
+    /// The `hello` that the caller sends from now on, with its proof; null if `response` shows that
     /// the other side does not know the secret.
     @Nullable Hello confirmed(Hello hello, Hello answer) {
         if (secret == null) {
@@ -75,26 +75,26 @@ record Handshake(
         return proof == null ? null : hello.toBuilder().addProofs(proof).build();
     }
 
-    /// The message for a member without a valid proof.
+    /// The error for a member without a valid proof.
     String wrongSecret(long from) {
         return "member %d does not know the shared secret of %s: %s"
                 .formatted(from, self, SECRET_REMEDY);
     }
 
-    /// Why the sender of `hello` is refused, as sentences for both operators; null if it is
+    /// Why the sender of `hello` is rejected, worded for the operators of both sides; null if it is
     /// accepted.
     ///
-    /// @param dialled the member that this side called; null if this side was called
+    /// @param dialled the member that this side dialled; null on an inbound connection
     @Nullable String objection(Hello hello, @Nullable MemberId dialled) {
         var newest = hello.getProtocol();
         var oldest = hello.getOldestProtocol();
         if (newest < OLDEST_PROTOCOL || oldest > PROTOCOL) {
-            return ("protocol version %d was offered, %s speaks version %d: install versions of"
-                            + " Balsa that follow each other")
+            return ("protocol version %d was offered, but %s speaks version %d: run"
+                            + " compatible versions of Balsa, and upgrade one release at a time")
                     .formatted(newest, self, PROTOCOL);
         }
         if (hello.getFrom() <= 0) {
-            return "a member id is positive, not " + hello.getFrom();
+            return "a member id must be positive, got " + hello.getFrom();
         }
         var from = MemberId.of(hello.getFrom());
         if (hello.getCluster() != self.cluster()) {
@@ -103,23 +103,23 @@ record Handshake(
                     .formatted(new Identity(hello.getCluster(), from), self);
         }
         if (dialled != null && !from.equals(dialled)) {
-            return ("member %s was expected at this address, member %s is there: "
-                            + "check the peer addresses")
+            return ("expected member %s at this address, but found member %s: check"
+                            + " the peer addresses")
                     .formatted(dialled, from);
         }
         if (from.equals(self.member())) {
-            return ("member %s is the one asked, and another one uses its id: "
-                            + "give each member an id of its own")
+            return ("both sides of the connection claim to be member %s: give each"
+                            + " member a unique id")
                     .formatted(from);
         }
         if (hello.getTo() != self.member().value()) {
-            return ("member %s wants member %d, but member %s is at this address: "
-                            + "check the peer addresses")
+            return ("member %s dialled member %d, but member %s is at this address:"
+                            + " check the peer addresses")
                     .formatted(from, hello.getTo(), self.member());
         }
         return isAddress(hello.getAddress())
                 ? objectionToSecret(hello, from)
-                : "member %s does not say as host:port where it is: check its address"
+                : ("member %s advertises an address that is not host:port: check its" + " address")
                         .formatted(from);
     }
 
@@ -134,7 +134,7 @@ record Handshake(
 
     private static boolean isAddress(String text) {
         if (text.isEmpty()) {
-            return true; // It does not know.
+            return true; // The sender does not know its address.
         }
         try {
             return text.length() <= ADDRESS_CHARACTERS_MAX && PeerAddress.parse(text).port() > 0;

@@ -26,8 +26,8 @@ final class InboundConnection implements InboundStream {
     /// The member that uses the stream, and for which traffic.
     record Caller(MemberId member, TrafficKind traffic) {}
 
-    /// How many greetings without a proof are answered in a row. Each costs an answer that the
-    /// sender may never read. Several members may share one connection.
+    /// The maximum number of consecutive challenges. Each is a response that the sender may never
+    /// read. Several members may share one connection.
     private static final int CHALLENGES_MAX = 64;
 
     private final InboundConnections inboundConnections;
@@ -40,7 +40,7 @@ final class InboundConnection implements InboundStream {
     private int challenges;
     private boolean isClosed;
 
-    /// @param address the address of the other side, for messages
+    /// @param address the remote address, for log messages
     InboundConnection(InboundConnections inboundConnections, FrameStream stream, Object address) {
         this.inboundConnections = inboundConnections;
         this.stream = stream;
@@ -50,7 +50,7 @@ final class InboundConnection implements InboundStream {
         this.patience =
                 context.loop()
                         .schedule(
-                                () -> close(CloseReason.SILENT, "hello did not come in time"),
+                                () -> close(CloseReason.SILENT, "the handshake timed out"),
                                 context.timing().connectNanos(),
                                 TimeUnit.NANOSECONDS);
     }
@@ -98,7 +98,7 @@ final class InboundConnection implements InboundStream {
                 answerGreeting(caller);
             }
         } catch (MalformedFrame e) {
-            refuse(CloseReason.MALFORMED, "a frame that makes no sense: " + e.why());
+            refuse(CloseReason.MALFORMED, "a malformed frame: " + e.why());
         }
     }
 
@@ -106,7 +106,8 @@ final class InboundConnection implements InboundStream {
     public void rejectOversize(long bytes) {
         refuse(
                 CloseReason.OVERSIZE,
-                "a frame of %d bytes, %d are the most: give all members the same frameBytesMax"
+                ("a frame of %d bytes, but the limit is %d: give all members the"
+                                + " same frameBytesMax")
                         .formatted(bytes, inboundConnections.context().limits().frameBytesMax()));
     }
 
@@ -119,8 +120,8 @@ final class InboundConnection implements InboundStream {
         }
     }
 
-    /// Does the sender of `hello` belong to this cluster, and does it know the secret, if there is
-    /// one? If the proof is missing, it is asked for it.
+    /// Whether the sender of `hello` belongs to this cluster and knows the secret, if there is one.
+    /// Sends a challenge if the proof is missing.
     private boolean admits(Hello hello) {
         if (hello.equals(admitted)) {
             return true;
@@ -139,7 +140,7 @@ final class InboundConnection implements InboundStream {
         }
         if (objection != null) {
             inboundConnections.context().counters().handshakesRejected.increment();
-            inboundConnections.complain(this, "was refused: " + objection);
+            inboundConnections.complain(this, "was rejected: " + objection);
             close(CloseReason.HANDSHAKE_REJECTED, objection);
             return false;
         }
@@ -151,7 +152,9 @@ final class InboundConnection implements InboundStream {
     /// Returns whether the caller has changed.
     private boolean greet(Hello hello, @Nullable TrafficKind expected) throws MalformedFrame {
         var traffic = TrafficKind.of(hello.getTraffic());
-        demand(expected == null || traffic == expected, "a frame goes the way of its traffic");
+        demand(
+                expected == null || traffic == expected,
+                "a frame is sent to the path of its traffic kind");
         var greeting = new Caller(MemberId.of(hello.getFrom()), traffic);
         var isNew = !greeting.equals(caller);
         if (isNew) {
@@ -169,7 +172,7 @@ final class InboundConnection implements InboundStream {
         inboundConnections.onOpen(greeting, address, this);
     }
 
-    /// A caller that has proved the secret was already answered.
+    /// With a secret, the challenge was already the response.
     private void answerGreeting(Caller greeting) {
         var handshake = inboundConnections.context().handshake();
         if (handshake.secret() != null) {
@@ -189,12 +192,12 @@ final class InboundConnection implements InboundStream {
         }
     }
 
-    /// A member waits for the answer before it sends the next ping, so there is always room.
+    /// A member has one ping outstanding at a time, so the stream should always be writable.
     private void answer(long ping) {
         if (stream.isReady()) {
             stream.write(Frames.ping(ping));
         } else {
-            close(CloseReason.NOT_READING, "the answers to pings are not taken in");
+            close(CloseReason.NOT_READING, "ping responses are not being read");
         }
     }
 

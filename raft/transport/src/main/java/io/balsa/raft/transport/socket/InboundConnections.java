@@ -50,8 +50,8 @@ final class InboundConnections implements InboundStreams {
                 detector, connections, context.sockets(), context.counters(), rateLimitedLog);
     }
 
-    /// The random number for a caller's proof. If a proxy may share connections, it stays the same
-    /// while this member runs.
+    /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this
+    /// member's lifetime.
     ByteString nonce() {
         return context.protocol().sendsHelloWithEachFrame() ? nonce : SharedSecret.nonce();
     }
@@ -60,15 +60,16 @@ final class InboundConnections implements InboundStreams {
         return context;
     }
 
-    /// The caller has identified itself. Its older stream is closed.
+    /// The caller has completed the handshake. Closes its previous stream.
     ///
-    /// @param address the address that the caller gives for itself
+    /// @param address the address that the caller advertises
     void onOpen(InboundConnection.Caller caller, String address, InboundConnection stream) {
         connections.onGreeted(stream.address(), routes.isKnown(caller.member()));
         var before = streams.put(caller, stream);
         if (before != null) {
-            complain(stream, "took over from " + before + "; two of them? check the member ids");
-            before.close(CloseReason.REPLACED, "a newer connection of the same member took over");
+            complain(stream, "replaced " + before + "; check for duplicate member ids");
+            before.close(
+                    CloseReason.REPLACED, "replaced by a newer connection from the same member");
         }
         routes.meet(caller.member(), address);
         routes.hurry(caller.member());
@@ -78,7 +79,7 @@ final class InboundConnections implements InboundStreams {
         streams.remove(caller, stream);
     }
 
-    /// Tells the other members that this one shuts down. Can be called on any thread.
+    /// Notifies the other members that this one is shutting down. Can be called on any thread.
     void close() {
         context.execute(() -> {
             var why = context.handshake().self() + " is shutting down";

@@ -48,7 +48,7 @@ final class MemberRoutes {
         }
     }
 
-    /// Of more members without an address nobody is told: somebody invents them.
+    /// At most this many members without an address are reported; more ids are probably forged.
     private static final int UNKNOWN_MAX = 64;
 
     private final MemberId self;
@@ -86,11 +86,11 @@ final class MemberRoutes {
     private void onUnknown(MemberId member) {
         rateLimitedLog.warn(
                 "unknown members",
-                "there are messages for member %s, whose address is not known".formatted(member));
+                "dropping messages for member %s, whose address is not known".formatted(member));
         context.execute(() -> receivers.tellUnreachable(member));
     }
 
-    /// Tells a group that has just joined of the outages that began before.
+    /// Reports ongoing outages to a group that has just joined.
     void tellOutages(GroupId group) {
         context.execute(() ->
                 routes.forEach((member, route) -> {
@@ -108,15 +108,15 @@ final class MemberRoutes {
         }
     }
 
-    /// `member` has connected and given its address, which the handshake has checked. Called on the
-    /// event loop.
+    /// Records the address that `member` advertised, which the handshake has validated. Called on
+    /// the event loop.
     synchronized void meet(MemberId member, String address) {
         if (!isClosed && !address.isEmpty() && book.meet(member, PeerAddress.parse(address))) {
             update(book.addresses());
         }
     }
 
-    /// Is `member` in a log or the configuration, or is nobody unknown accepted anyway?
+    /// Whether `member` is in a log or the configuration, or all peers are authenticated anyway.
     synchronized boolean isKnown(MemberId member) {
         return context.handshake().secret() != null
                 || context.sockets().tls() != null
@@ -155,19 +155,19 @@ final class MemberRoutes {
         return route;
     }
 
-    /// The client address of `member`, as it said itself; null if it did not.
+    /// The client address that `member` advertised; null if none.
     @Nullable PeerAddress clientAddress(MemberId member) {
         var route = routes.get(member);
         return route == null ? null : route.reachability.clientAddress();
     }
 
-    /// What the application of `member` understands; negative while it was not connected.
+    /// The application version of `member`; negative if it was never connected.
     int applicationVersion(MemberId member) {
         var route = routes.get(member);
         return route == null ? -1 : route.reachability.applicationVersion();
     }
 
-    /// Connects to `member` now if it is only waiting for the back-off. Called on the event loop.
+    /// Skips the backoff, and reconnects to `member` now. Called on the event loop.
     void hurry(MemberId member) {
         var route = routes.get(member);
         if (route != null) {

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.TimeUnit;
 
-/// One connection to a member, from the attempt to its end. Runs on the event loop only.
+/// One connection to a member, from dialling to close. Runs on the event loop only.
 final class OutboundConnection implements TransportProtocol.StreamListener {
-    /// Is told about the connection, on the event loop.
+    /// Receives the connection's events, on the event loop.
     interface Owner {
-        /// The right member has answered and accepts messages.
+        /// The handshake has succeeded, and the member accepts messages.
         ///
-        /// @param answer what it says of itself
+        /// @param response its side of the handshake
         void onOpen(Hello answer);
 
-        /// There is room again after [OutboundConnection#isReady()] was false.
+        /// The connection is writable again after [OutboundConnection#isReady()] was false.
         void onReady();
 
         /// The connection has ended, whether it was open or not. The last call.
@@ -45,8 +45,8 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     private long pingsAnswered;
     private long pingSentAt;
 
-    /// How often a ping was found unanswered. One ping is in progress at a time. This counts checks
-    /// and not time, so that a process that was paused itself does not blame the others.
+    /// How many checks found the ping outstanding; there is one ping at a time. Counts checks
+    /// rather than time, so that a process that was paused does not blame its peers.
     private int unanswered;
 
     OutboundConnection(
@@ -64,7 +64,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     void dial(TrafficKind traffic) {
         timer =
                 loop.schedule(
-                        () -> end("it did not answer in time"),
+                        () -> end("the connection attempt timed out"),
                         context.timing().connectNanos(),
                         TimeUnit.NANOSECONDS);
         stream.open(this);
@@ -113,7 +113,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
                 greet(frame);
             }
         } catch (MalformedFrame e) {
-            end("what it answers makes no sense: " + e.why());
+            end("it sent a malformed frame: " + e.why());
         }
     }
 
@@ -154,11 +154,11 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
             pingSentAt = System.nanoTime();
             stream.write(Frames.bare(head().setPing(++pingsSent)));
         } else if (++unanswered >= context.timing().pingsMissedMax()) {
-            end("it does not answer any more");
+            end("it stopped responding to pings");
         }
     }
 
-    /// Closes the connection without telling the owner.
+    /// Closes the connection without notifying the owner.
     void close() {
         closed = true;
         cancelTimer();

@@ -6,14 +6,14 @@ import io.balsa.raft.transport.PeerAddress;
 
 import java.util.List;
 
-/// The possible addresses of a member, the most likely first. They are tried in turn. After all
-/// members of a group have moved, they must find each other this way before the log can be
-/// corrected.
+/// The candidate addresses of a member, the most likely first. They are tried round-robin. After
+/// all members of a group have moved, they must find each other this way before the log can be
+/// updated.
 record PossibleAddresses(List<PeerAddress> inOrder) {
     PossibleAddresses {
         inOrder = inOrder.stream().distinct().toList();
         if (inOrder.isEmpty()) {
-            throw new IllegalArgumentException("a member is looked for somewhere");
+            throw new IllegalArgumentException("a member needs at least one address");
         }
     }
 

@@ -16,9 +16,9 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// Tracks whether a member can be reached. It logs one line when the member is lost, and one when
-/// it is back and stays connected. If the reason for an outage changes, it logs that too, but
-/// rarely. Runs on the event loop only.
+/// Tracks whether a member is reachable. It logs once when the member becomes unreachable, and once
+/// when it is back and stays connected. A change in the cause of an outage is logged too,
+/// rate-limited. Runs on the event loop only.
 final class Reachability {
     /// A host name has 253 characters at most (RFC 1035 §2.3.4), and a port follows.
     private static final int ADDRESS_CHARACTERS_MAX = 260;
@@ -56,9 +56,8 @@ final class Reachability {
         this.log = rateLimitedLog.log();
     }
 
-    /// The member has said what its application understands, and where clients reach it. This is
-    /// accepted only from a member that this one has called at its known address: otherwise a
-    /// stranger could attract clients.
+    /// Records the member's application version and client address. They are accepted only on an
+    /// outbound connection to its known address; otherwise a non-member could redirect clients.
     void onAnswer(Hello answer) {
         applicationVersion = answer.getApplicationVersion();
         onClientAddress(answer.getClientAddress());
@@ -71,16 +70,16 @@ final class Reachability {
         try {
             clientAddress = PeerAddress.parse(said);
         } catch (IllegalArgumentException _) {
-            log.debug("member {} says something that is no address for clients", member);
+            log.debug("member {} advertised an invalid client address", member);
         }
     }
 
-    /// What the application of the member understands; negative if this was never connected to it.
+    /// The member's application version; negative if it was never connected.
     int applicationVersion() {
         return applicationVersion;
     }
 
-    /// The client address of the member, if it said so.
+    /// The member's client address, if it advertised one.
     @Nullable PeerAddress clientAddress() {
         return clientAddress;
     }
@@ -95,7 +94,7 @@ final class Reachability {
         }
     }
 
-    /// A connection that breaks again and again is one incident.
+    /// A flapping connection is one incident.
     private void onSteady(long seen) {
         if (seen == changes && told != null) {
             told = null;
@@ -138,19 +137,19 @@ final class Reachability {
     void onOverflow() {
         rateLimitedLog.warn(
                 "overflow " + member,
-                "member %s at %s takes in messages more slowly than they come, some were dropped"
+                ("the send queue for member %s at %s is full; some messages were" + " dropped")
                         .formatted(member, addresses));
         receivers.tellUnreachable(member);
     }
 
-    /// A message is too large to be sent. This is reported as rarely as it is logged. Otherwise a
-    /// sender that repeats it at once would never stop.
+    /// A message is too large to be sent. Receivers are notified only as often as it is logged;
+    /// otherwise a sender that retries immediately would loop forever.
     void onOversize(long bytes, int bytesMax) {
         var isNews =
                 rateLimitedLog.warn(
                         "oversize " + member,
-                        ("a message of %d bytes to member %s was dropped, %d are the most: "
-                                        + "raise frameBytesMax in all members")
+                        ("dropped a message of %d bytes to member %s, because the limit is"
+                                        + " %d: raise frameBytesMax on all members")
                                 .formatted(bytes, member, bytesMax));
         if (isNews) {
             receivers.tellUnreachable(member);

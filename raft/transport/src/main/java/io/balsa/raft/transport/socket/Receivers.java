@@ -20,7 +20,7 @@ final class Receivers {
 
     private volatile Set<MemberId> separated = Set.of();
 
-    /// From now on, messages of these members are lost.
+    /// Drops all further messages from these members.
     void separateFrom(Set<MemberId> members) {
         separated = Set.copyOf(members);
     }
@@ -32,7 +32,7 @@ final class Receivers {
     void join(GroupId group, Receiver receiver) {
         if (receivers.putIfAbsent(group, receiver) != null) {
             throw new IllegalStateException(
-                    "group %d has joined this transport already: close its link first"
+                    "group %d has already joined this transport: close its link first"
                             .formatted(group.value()));
         }
     }
@@ -53,7 +53,7 @@ final class Receivers {
         receivers.values().forEach(receiver -> guarded(() -> receiver.onUnreachable(member)));
     }
 
-    /// The same for one group, if it is still there.
+    /// The same for one group, if it is still joined.
     void tellUnreachable(MemberId member, GroupId group) {
         var receiver = receivers.get(group);
         if (receiver != null) {
@@ -67,7 +67,7 @@ final class Receivers {
         try {
             call.run();
         } catch (RuntimeException e) {
-            log.error("a receiver of messages failed: this is a bug in Balsa", e);
+            log.error("a message receiver failed: this is a bug in Balsa", e);
         }
     }
 }

@@ -4,8 +4,7 @@ import io.balsa.raft.transport.TransportTiming;
 
 import java.util.random.RandomGenerator;
 
-/// The wait before the next attempt. It doubles after each failure, up to a limit, and has a random
-/// part, so that members do not connect in waves.
+/// Exponential reconnection backoff, capped, with jitter so that members do not reconnect in waves.
 final class RedialBackoff {
     private final TransportTiming timing;
     private final RandomGenerator random;
@@ -17,7 +16,7 @@ final class RedialBackoff {
         reset();
     }
 
-    /// The wait in nanoseconds: between half and all of the present time.
+    /// The next delay in nanoseconds: between half and all of the current backoff.
     long next() {
         var due = nextNanos;
         nextNanos = Math.min(timing.backoffMaxNanos(), due * 2);

@@ -7,15 +7,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The messages that wait for one member, in order and with a limit. Any thread adds messages, and
-/// the event loop removes them.
+/// The bounded FIFO queue of messages for one member. Any thread adds messages, and the event loop
+/// removes them.
 ///
-/// It holds references to the log's payloads. They are copied only while a frame is written.
+/// It holds references to the log's payloads, which are copied only when a frame is written.
 final class SendQueue {
     /// What happened to a message.
     enum Verdict {
         QUEUED,
-        /// The queue is full, and this is the first message that finds it so.
+        /// Dropped: the first message to find the queue full.
         FULL_NOW,
         /// Dropped like those before it, because the queue is full or closed.
         DROPPED

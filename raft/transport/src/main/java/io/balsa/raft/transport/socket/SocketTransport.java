@@ -33,10 +33,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The transport between members over sockets, with or without mutual TLS.
+/// The peer transport over sockets, with or without mutual TLS.
 ///
-/// It listens for other members, and connects to each of them when it knows its address. It keeps
-/// trying until it is closed. All groups of a process share one transport.
+/// It listens for other members, and connects to each one whose address it knows, retrying until it
+/// is closed. All groups of a process share one transport.
 public final class SocketTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger(SocketTransport.class);
 
@@ -85,11 +85,11 @@ public final class SocketTransport implements Transport {
         }
     }
 
-    /// Opens a transport that listens at `listen` and connects to `others`. If `others` contain the
-    /// member itself, that is ignored.
+    /// Opens a transport that listens on `listen` and connects to `others`. An entry for the member
+    /// itself is ignored.
     ///
     /// @param protocol carries the frames
-    /// @throws IOException when it cannot listen there; the message says what to do
+    /// @throws IOException if it cannot listen there; the message says what to do
     public static SocketTransport open(
             TransportProtocol protocol,
             Identity identity,
@@ -120,43 +120,42 @@ public final class SocketTransport implements Transport {
     private static IOException cannotListen(PeerAddress listen, IOException cause) {
         var why = cause.getCause() == null ? cause.getMessage() : cause.getCause().getMessage();
         return new IOException(
-                ("cannot listen for other members at %s: %s. Stop what uses this port, or give "
-                                + "this member another peer address of this machine.")
+                ("cannot listen for peers on %s: %s. Stop the process that uses"
+                                + " this port, or give this member another local peer address.")
                         .formatted(listen, why),
                 cause);
     }
 
-    /// The port at which this transport listens. If port 0 was requested, the one that was chosen.
+    /// The port on which this transport listens. If port 0 was requested, the one that was chosen.
     public int port() {
         return listening.port();
     }
 
     /// Replaces the configured addresses of the other members. Addresses in the groups' logs
-    /// ([Link#members]) have priority; these are tried if a member does not answer there.
-    /// Connections to unchanged addresses stay.
+    /// ([Link#members]) take precedence; these are the fallback if a member is unreachable there.
+    /// Connections to unchanged addresses stay open.
     public void updateAddresses(Map<MemberId, PeerAddress> others) {
         routes.learn(book -> book.configure(others));
     }
 
-    /// Sets the address that this member gives to others, so that a member that does not know it
-    /// yet can answer. The default is the address at which the transport listens, unless that is
-    /// every address of the machine.
+    /// Sets the peer address that this member advertises, so that a member that does not know it
+    /// yet can respond. The default is the listen address, unless that is a wildcard address.
     public void advertise(PeerAddress address) {
         advertised.set(address.toString());
     }
 
-    /// Sets the client address that this member gives to others. Connected members learn it with
-    /// their next connection.
+    /// Sets the client address that this member advertises. Connected members learn it when they
+    /// reconnect.
     public void advertiseToClients(PeerAddress address) {
         clientAddress.set(address.toString());
     }
 
-    /// The client address of another member, as that member said ([#advertiseToClients]).
+    /// The client address that another member advertised ([#advertiseToClients]).
     public Optional<PeerAddress> clientAddress(MemberId member) {
         return Optional.ofNullable(routes.clientAddress(member));
     }
 
-    /// What the application of another member understands, as that member said
+    /// The application version that another member advertised
     /// ([TransportOptions#applicationVersion]). Empty if this member was never connected to it.
     public OptionalInt applicationVersion(MemberId member) {
         var version = routes.applicationVersion(member);
@@ -164,14 +163,14 @@ public final class SocketTransport implements Transport {
     }
 
     /// A runtime for members of this transport. Their event loops run on the transport's thread, so
-    /// that a message is handled and answered without waking another thread. Everything else runs
-    /// on `others`. docs/decisions/0010 says what that saves, and when it does not.
+    /// that a message is handled and responded to without waking another thread. Everything else
+    /// runs on `others`. docs/decisions/0010 says what that saves, and when it does not.
     public NodeRuntime runtime(NodeRuntime others) {
         return new TransportRuntime(eventLoop.loop(), others);
     }
 
-    /// Completes with the reason if the transport's thread has ended by itself. Then nothing is
-    /// sent or received any more, and the members of this transport stand still.
+    /// Completes with the cause if the transport's thread terminates unexpectedly. Nothing is sent
+    /// or received after that, and the members of this transport stall.
     public CompletableFuture<Throwable> failure() {
         var failure = new CompletableFuture<Throwable>();
         var _ =
@@ -181,19 +180,19 @@ public final class SocketTransport implements Transport {
                             if (!isClosed.get()) {
                                 failure.complete(
                                         new IllegalStateException(
-                                                "the thread of the peer port has ended"));
+                                                "the peer port's I/O thread has terminated"));
                             }
                         });
         return failure;
     }
 
-    /// From now on, all messages to and from these members are lost, and no others. Simulates a
-    /// partition of the network in tests.
+    /// Drops all further messages to and from exactly these members. Simulates a network partition
+    /// in tests.
     public void separateFrom(Set<MemberId> members) {
         receivers.separateFrom(members);
     }
 
-    /// What it has done since it was opened.
+    /// Its counters since it was opened.
     public TransportStatistics statistics() {
         return counters.statistics();
     }

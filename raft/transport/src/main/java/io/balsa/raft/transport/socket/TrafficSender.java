@@ -29,8 +29,8 @@ final class TrafficSender implements OutboundConnection.Owner {
     private final SendQueue queue;
     private final RedialBackoff backoff;
 
-    /// True from the request for a flush until it begins to write. It stays true while the
-    /// connection has no room, so that nobody wakes the event loop for nothing.
+    /// True from the request for a flush until it starts writing. It stays true while the
+    /// connection is not writable, to avoid useless wake-ups of the event loop.
     private final AtomicBoolean isFlushDue = new AtomicBoolean();
 
     private final Runnable flush = this::flush;
@@ -58,8 +58,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         this.backoff = new RedialBackoff(context.timing(), new SplittableRandom());
     }
 
-    /// Sends `message` when its turn comes, or drops it. Can be called on any thread, and never
-    /// waits.
+    /// Queues `message`, or drops it. Can be called on any thread, and never blocks.
     void send(OutboundMessage message) {
         switch (queue.offer(message)) {
             case QUEUED -> {
@@ -97,7 +96,7 @@ final class TrafficSender implements OutboundConnection.Owner {
             return;
         }
         if (resolved == null) {
-            onBroken("the name " + address.host() + " is not known");
+            onBroken("cannot resolve the host name " + address.host() + "");
             return;
         }
         connection =
@@ -105,8 +104,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         connection.dial(traffic);
     }
 
-    /// Connects now if it is only waiting for the back-off, because the member has shown that it is
-    /// there.
+    /// Skips the backoff and reconnects now, because the member has shown that it is up.
     void hurry() {
         if (redial != null && redial.cancel(false)) {
             dial();
@@ -116,7 +114,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     @Override
     public void onOpen(Hello answer) {
         isOpen = true;
-        attempts = (attempts - 1) % addresses.count(); // Here it was found, so here it is dialled.
+        attempts = (attempts - 1) % addresses.count(); // Try this address first next time.
         reachability.onAnswer(answer);
         openedAt = System.nanoTime();
         reachability.onConnected(traffic);
@@ -172,7 +170,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         reachability.onBroken(traffic, reason);
     }
 
-    /// Closes the sender for good. Waiting messages are lost.
+    /// Closes the sender permanently. Queued messages are dropped.
     void close() {
         isClosed = true;
         queue.shut();

@@ -14,12 +14,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Runs lanes that never block on the transport's own thread, and all others as `others` does.
+/// Runs non-blocking lanes on the transport's own thread, and delegates all others to `others`.
 ///
-/// So a message is handled and answered without waking another thread. With small messages and fast
-/// disks, waking threads would be most of the work.
+/// A message is thus handled and responded to without waking another thread. With small messages
+/// and fast disks, wake-ups would be most of the work.
 ///
-/// The sockets are read between two runs of a lane, so a busy member still hears the others.
+/// The sockets are read between two runs of a lane, so a busy member still receives peer messages.
 final class TransportRuntime implements NodeRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(TransportRuntime.class);
 
@@ -57,14 +57,14 @@ final class TransportRuntime implements NodeRuntime {
         private volatile boolean isClosed;
         private long wakeAt = Long.MAX_VALUE;
 
-        /// Fires at or before the requested time. That time usually moves on, and a timer that
-        /// fires too early costs less than replacing it on every run.
+        /// Fires at or before the requested time. That time usually moves forward, and a timer that
+        /// fires early costs less than replacing it on every run.
         private @Nullable Future<?> timer;
 
         private long timerAt = Long.MAX_VALUE;
 
-        /// Has the lane run since the sockets were last read? Then it must wait until they are read
-        /// again.
+        /// Whether the lane has run since the sockets were last read. If so, it must wait for the
+        /// next read.
         private boolean hasRun;
 
         private boolean isPostponed;
@@ -120,7 +120,7 @@ final class TransportRuntime implements NodeRuntime {
                 task.run();
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("a lane on the transport's thread ends by mistake", e);
+                LOG.error("a lane on the transport's thread terminated unexpectedly", e);
                 throw e;
             }
             setTimer();
@@ -163,7 +163,7 @@ final class TransportRuntime implements NodeRuntime {
             }
         }
 
-        /// Requests that come during a run are handled after it.
+        /// A task queued during a run executes after it, so this waits for the current run.
         private void awaitRun() {
             var passed = new CompletableFuture<Void>();
             try {
@@ -173,7 +173,7 @@ final class TransportRuntime implements NodeRuntime {
                 });
                 passed.join();
             } catch (RejectedExecutionException _) {
-                // The event loop has ended, and all lanes with it.
+                // The event loop has terminated, and all lanes with it.
             }
         }
     }

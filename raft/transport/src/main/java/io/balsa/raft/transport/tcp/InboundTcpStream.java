@@ -45,13 +45,13 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
         inbound().rejectOversize(bytes);
     }
 
-    /// The connection filter has already refused connections that do not begin as members do.
+    /// The connection filter has already rejected connections with the wrong preface.
     @Override
     public void onStranger() {
         var _ = channel.close();
     }
 
-    /// The code that answers checks for room itself.
+    /// The code that responds checks writability itself.
     @Override
     public void onRoom() {}
 
@@ -63,7 +63,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
     }
 
     private InboundStream inbound() {
-        return requireNonNull(inbound, "records come behind the opening");
+        return requireNonNull(inbound, "records follow the preface");
     }
 
     @Override

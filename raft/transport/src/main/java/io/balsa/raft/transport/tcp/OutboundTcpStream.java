@@ -14,11 +14,11 @@ import java.net.InetSocketAddress;
 /// A connection to another member. Runs on the event loop only.
 final class OutboundTcpStream
         implements OutboundStream, OutboundChannel.FrameWriter, TcpFrameDecoder.Listener {
-    /// Answers are small.
+    /// Responses are small.
     private static final int ANSWER_BYTES_MAX = 64 << 10;
 
-    /// How much may wait for the socket. Above the upper limit there is no room until the lower
-    /// limit is reached. A frame of the usual size is sent at once.
+    /// The write buffer's water marks: above the high one, the channel is unwritable until it
+    /// drains to the low one. A frame of the target size is written in one go.
     private static final WriteBufferWaterMark WAITING_BYTES =
             new WriteBufferWaterMark(128 << 10, 512 << 10);
 
@@ -71,12 +71,14 @@ final class OutboundTcpStream
 
     @Override
     public void onOversize(int bytes) {
-        onEnd("it answers with %d bytes, %d are the most".formatted(bytes, ANSWER_BYTES_MAX));
+        onEnd("it responded with %d bytes, but the limit is %d".formatted(bytes, ANSWER_BYTES_MAX));
     }
 
     @Override
     public void onStranger() {
-        onEnd("it does not answer in frames over TCP: give all members the same raft.transport");
+        onEnd(
+                "it does not respond with frames over TCP: give all members the"
+                        + " same raft.transport");
     }
 
     @Override

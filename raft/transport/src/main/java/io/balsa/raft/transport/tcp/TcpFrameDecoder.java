@@ -15,23 +15,23 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits the received bytes into records. Runs on the event loop only.
 final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
-    /// Is told what was received, on the event loop.
+    /// Receives the decoded input, on the event loop.
     interface Listener {
-        /// The other side has sent the right greeting.
+        /// The other side has sent the right preface.
         void onOpening();
 
         void onFrame(byte[] frame);
 
-        /// The other side closes the connection, for this reason.
+        /// The other side is closing the connection, for this reason.
         void onFarewell(String why);
 
-        /// The other side announces a frame of this size, which is too large. The last call.
+        /// The other side announced an oversized frame. The last call.
         void onOversize(int bytes);
 
         /// The other side uses another protocol. The last call.
         void onStranger();
 
-        /// There may be room to send more.
+        /// The channel's writability has changed.
         void onRoom();
 
         /// The connection is closed.

@@ -10,9 +10,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 
-/// The format of a connection. Both sides begin with [ConnectionPreface#opening()]. Then they send
-/// records. Each begins with four bytes, big-endian: the length of the rest, and in the highest bit
-/// whether it is a frame or the reason for closing the connection.
+/// The wire format of a connection. Both sides begin with [ConnectionPreface#preface()], and then
+/// send records. Each record has a four-byte big-endian header: the length of the rest and, in the
+/// highest bit, whether it is a frame or the reason for closing the connection.
 final class TcpFraming {
     static final int HEAD_BYTES = Integer.BYTES;
 
@@ -20,8 +20,8 @@ final class TcpFraming {
 
     private TcpFraming() {}
 
-    /// Sends the greeting together with the next data. If that fails, the pipeline is told. The
-    /// same is true of the methods below.
+    /// Writes the preface, to be flushed with the next data. Failures go to the pipeline, here and
+    /// in the methods below.
     static void open(Channel channel) {
         var opening = Unpooled.copiedBuffer(ConnectionPreface.TCP.opening(), US_ASCII);
         var _ = channel.write(opening, channel.voidPromise());

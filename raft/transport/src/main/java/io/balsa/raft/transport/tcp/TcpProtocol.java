@@ -14,7 +14,7 @@ import java.net.InetSocketAddress;
 
 /// Frames over TCP. Each stream is a connection, and each frame a record.
 public final class TcpProtocol implements TransportProtocol {
-    /// The initial size of a read from a socket. It grows when that is useful.
+    /// The initial size of a socket read. It grows adaptively.
     private static final int READ_BYTES = 4 << 10;
 
     private static final int READ_BYTES_MAX = 256 << 10;
