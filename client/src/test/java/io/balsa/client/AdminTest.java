@@ -84,7 +84,7 @@ class AdminTest {
         try (var hanging = new HangingLeader()) {
             var options =
                     ClientOptions.of(hanging.endpoint())
-                            .withTimeout(LiveCluster.PATIENCE)
+                            .withTimeout(LiveCluster.TIMEOUT)
                             .withAttemptTimeout(Duration.ofMillis(200));
             var admin = cluster.client(options).admin();
             admin.status(Endpoint.parse(hanging.endpoint())); // It is connected.

@@ -40,7 +40,7 @@ class EtcdContractTest {
 
     private BalsaClient client(ServerKind kind) throws Exception {
         return cluster.client(
-                ClientOptions.of(kind.start(cluster)).withTimeout(LiveCluster.PATIENCE));
+                ClientOptions.of(kind.start(cluster)).withTimeout(LiveCluster.TIMEOUT));
     }
 
     /// etcd would apply it twice. `ExactlyOnceTest` shows what happens with Balsa.
@@ -49,12 +49,11 @@ class EtcdContractTest {
         var etcd = ServerKind.ETCD.start(cluster);
         var lossy = cluster.keep(new FaultProxy());
         lossy.forwardTo(Endpoint.parse(etcd).port());
-        var direct =
-                cluster.client(ClientOptions.of(etcd).withTimeout(LiveCluster.PATIENCE)).keys();
+        var direct = cluster.client(ClientOptions.of(etcd).withTimeout(LiveCluster.TIMEOUT)).keys();
         var both =
                 ClientOptions.of("127.0.0.1:" + lossy.port(), etcd)
-                        .withTimeout(LiveCluster.PATIENCE)
-                        .withAttemptTimeout(LiveCluster.PATIENCE);
+                        .withTimeout(LiveCluster.TIMEOUT)
+                        .withAttemptTimeout(LiveCluster.TIMEOUT);
         var client = cluster.client(both);
         client.keys().put("a", "1");
 
@@ -300,7 +299,7 @@ class EtcdContractTest {
         users.enable();
 
         var endpoint = client.callContext().options().endpoints().get(0).toString();
-        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.PATIENCE);
+        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.TIMEOUT);
         var allowed = cluster.client(options.withLogin(root)).keys();
         allowed.put("a", "1");
         var restricted = cluster.client(options.withLogin(reader)).keys();

@@ -77,7 +77,7 @@ class KeyWatchTest {
     private BalsaClient clientOf(ClientOptions.Login login, int port) {
         return cluster.client(
                 ClientOptions.of("127.0.0.1:" + port)
-                        .withTimeout(LiveCluster.PATIENCE)
+                        .withTimeout(LiveCluster.TIMEOUT)
                         .withLogin(login));
     }
 

@@ -55,8 +55,8 @@ class KeysTest {
         var servers = cluster.three();
         var options =
                 ClientOptions.of(LiveCluster.endpoints(servers).split(","))
-                        .withTimeout(LiveCluster.PATIENCE)
-                        .withAttemptTimeout(LiveCluster.PATIENCE);
+                        .withTimeout(LiveCluster.TIMEOUT)
+                        .withAttemptTimeout(LiveCluster.TIMEOUT);
         var keys = cluster.client(options).keys();
         var contacted =
                 List.of(1, 2, 3).stream()

@@ -117,7 +117,7 @@ class LeasesTest {
         var client =
                 cluster.client(
                         ClientOptions.of(endpoints)
-                                .withTimeout(LiveCluster.PATIENCE)
+                                .withTimeout(LiveCluster.TIMEOUT)
                                 .withAttemptTimeout(Duration.ofSeconds(1)));
         var direct = cluster.client(List.of(server));
         var lease = client.leases().keepAlive(TTL, states::add);

@@ -10,7 +10,7 @@ final class LiveCluster extends TestCluster {
     /// A client with long timeouts that asks these members in this order.
     BalsaClient client(List<Server> servers) {
         var endpoints = servers.stream().map(TestCluster::endpoint).toArray(String[]::new);
-        return client(ClientOptions.of(endpoints).withTimeout(PATIENCE));
+        return client(ClientOptions.of(endpoints).withTimeout(TIMEOUT));
     }
 
     BalsaClient client(ClientOptions options) {

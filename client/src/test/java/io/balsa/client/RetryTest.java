@@ -76,7 +76,7 @@ class RetryTest {
         var other = cluster.keep(new ScriptedMember());
         var options =
                 ClientOptions.of(silent.endpoint(), other.endpoint())
-                        .withTimeout(LiveCluster.PATIENCE)
+                        .withTimeout(LiveCluster.TIMEOUT)
                         .withAttemptTimeout(Duration.ofSeconds(2));
         var keys = cluster.client(options).keys();
 
@@ -215,8 +215,8 @@ class RetryTest {
 
     private static ClientOptions withLongTimeouts(ScriptedMember member) {
         return ClientOptions.of(member.endpoint())
-                .withTimeout(LiveCluster.PATIENCE)
-                .withAttemptTimeout(LiveCluster.PATIENCE);
+                .withTimeout(LiveCluster.TIMEOUT)
+                .withAttemptTimeout(LiveCluster.TIMEOUT);
     }
 
     private static io.balsa.wire.v1.ErrorDetail.Reason reason(String name) {

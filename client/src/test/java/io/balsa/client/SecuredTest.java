@@ -118,6 +118,6 @@ class SecuredTest {
         var credentials = cluster.keep(Credentials.open("a client", files));
         return ClientOptions.of(server.clientAddress().toString())
                 .withSecurity(new ConnectionSecurity.Tls(credentials))
-                .withTimeout(LiveCluster.PATIENCE);
+                .withTimeout(LiveCluster.TIMEOUT);
     }
 }

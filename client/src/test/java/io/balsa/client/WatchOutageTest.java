@@ -34,7 +34,7 @@ class WatchOutageTest {
         var server = cluster.alone();
         network.forwardTo(server.clientAddress().port());
         writer = cluster.client(List.of(server)).keys();
-        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.PATIENCE);
+        var options = ClientOptions.of(endpoint).withTimeout(LiveCluster.TIMEOUT);
         client = cluster.keep(BalsaClient.of(options, machine));
     }
 

@@ -37,7 +37,7 @@ class BalsaAutoConfigurationTest {
     static void start(@TempDir Path directory) throws Exception {
         member =
                 EmbeddedMember.start(
-                        MemberOptions.alone(directory)
+                        MemberOptions.standalone(directory)
                                 .withClientPort("127.0.0.1:0")
                                 .with("raft.log_segment_bytes", "" + (4 << 20)));
     }

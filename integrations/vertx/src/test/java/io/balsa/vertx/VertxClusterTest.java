@@ -33,7 +33,8 @@ class VertxClusterTest {
 
     @Test
     void aNodeThatWasMissedComesBack(@TempDir Path directory) throws Exception {
-        var options = MemberOptions.alone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+        var options =
+                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {
             var keys = member.client().keys();
             var here = join(member);

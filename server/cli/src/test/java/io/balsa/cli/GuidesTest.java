@@ -29,15 +29,18 @@ class GuidesTest {
         assertThat(commands).isNotEmpty();
         for (var command : commands) {
             var words = WORD.matcher(withSampleValues(command)).results();
-            var arguments = words.map(MatchResult::cluster).toArray(String[]::new);
-            assertThatCode(() -> Main.commandLine().parseArgs(arguments))
-                    .as(command)
-                    .doesNotThrowAnyException();
+            var arguments = words.map(MatchResult::group).toArray(String[]::new);
+            assertThatCode(() -> parse(List.of(arguments))).as(command).doesNotThrowAnyException();
         }
     }
 
     private static String withSampleValues(String command) {
         return command.replace("$lease", "694d81417acd4a07").replace("$members", "127.0.0.1:2379");
+    }
+
+    private static void parse(List<String> arguments) {
+        var line = Main.commandLine();
+        line.parseArgs(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
     }
 
     private static List<String> commands() throws IOException {

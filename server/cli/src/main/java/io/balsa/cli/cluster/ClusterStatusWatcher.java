@@ -39,7 +39,7 @@ final class ClusterStatusWatcher {
     private record Shown(Report report, long nanos) {}
 
     ClusterStatusWatcher(CommandLineClient client, OutputFormat output, PrintWriter out) {
-        this.group = client;
+        this.client = client;
         this.output = output;
         this.out = out;
     }

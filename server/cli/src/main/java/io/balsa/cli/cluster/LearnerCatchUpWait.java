@@ -32,7 +32,7 @@ final class LearnerCatchUpWait {
     private volatile String situation = "no leader was found";
 
     LearnerCatchUpWait(CommandLineClient client, long id, boolean isToVote) {
-        this.group = client;
+        this.client = client;
         this.id = id;
         this.isToVote = isToVote;
     }

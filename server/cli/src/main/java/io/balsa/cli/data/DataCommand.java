@@ -50,8 +50,8 @@ public final class DataCommand {
     /// The open directories of a member.
     record Disks(DataDirectory directory, LogDirectories logs, FileDisk snapshots)
             implements AutoCloseable {
-        static Disks open(Path directory) throws IOException {
-            var directory = DataDirectory.openExisting(directory);
+        static Disks open(Path path) throws IOException {
+            var directory = DataDirectory.openExisting(path);
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(directory, logs, directory.disk("snapshots"));
         }

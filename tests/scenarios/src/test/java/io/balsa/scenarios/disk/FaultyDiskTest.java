@@ -203,7 +203,7 @@ class FaultyDiskTest {
 
         assertThat(faulty.awaitExit()).isEqualTo(1);
         assertThat(faulty.log())
-                .containsPattern("had to stop.*(Read-only file system|Input/output error)");
+                .containsPattern("fatal error.*(Read-only file system|Input/output error)");
         assertFailsOver(faulty, "seventh");
 
         disk(faulty).repair();
