@@ -15,54 +15,53 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/// Runs one member of an exchange until the process is asked to end.
+/// Runs one member of an exchange until the process is terminated.
 @Command(
         name = "matching-engine",
         description = "Runs one member of an exchange until SIGTERM or Ctrl-C.",
         sortOptions = false,
         mixinStandardHelpOptions = true)
 public final class Main implements Callable<Integer> {
-    /// The default port for other members is this much higher than the port for clients.
+    /// The default peer port is the client port plus this offset.
     private static final int RAFT_PORT_DISTANCE = 1_000;
 
-    @Option(names = "--id", required = true, description = "Its id, never used by another member.")
+    @Option(names = "--id", required = true, description = "Member id, unique and never reused.")
     private long id;
 
     @Option(
             names = "--http-addr",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "Where it listens for clients.")
+            description = "Address to listen on for clients.")
     private String httpAddress = "";
 
     @Option(
             names = "--raft-addr",
             paramLabel = "HOST:PORT",
-            description = "Where it listens for other members (default: the HTTP port + 1000).")
+            description = "Address to listen on for peers (default: the HTTP port + 1000).")
     private @Nullable String raftAddress;
 
     @Option(
             names = "--initial-members",
             paramLabel = "ID=HOST:PORT,…",
-            description = "The first members, this one among them, by their Raft addresses.")
+            description = "Raft addresses of the initial members, including this one.")
     private @Nullable String initialMembers;
 
     @Option(
             names = "--data-dir",
             paramLabel = "FOLDER",
-            description = "What it must not forget (default: matching-<id>).")
+            description = "Data directory (default: matching-<id>).")
     private @Nullable Path data;
 
     @Option(
             names = "--snapshot-entries",
             defaultValue = "${env:RAFT_SNAPSHOT_PER_EVENTS:-500}",
-            description = "A snapshot after so many entries (default: ${DEFAULT-VALUE}).")
+            description = "Entries between snapshots (default: ${DEFAULT-VALUE}).")
     private long snapshotEntries;
 
     @Option(
             names = "--check-contracts",
-            description =
-                    "Check what the member asks of log, snapshots and state, and the answers.")
+            description = "Check the contracts of log, snapshots and state machine.")
     private boolean checksContracts;
 
     public static void main(String[] arguments) {

@@ -22,11 +22,11 @@ import java.time.Duration;
 public final class MatchingEngine implements AutoCloseable {
     /// The configuration of a member.
     ///
-    /// @param http the address for clients
-    /// @param raft the address for other members
-    /// @param initialMembers the first members, including this one; empty for a member that is
-    ///   added later, or that creates a group with `/init`
-    /// @param data the folder for its data
+    /// @param http the client address
+    /// @param raft the peer address
+    /// @param initialMembers the initial members, including this one; empty for a member that is
+    ///   added later, or that bootstraps a group with `/init`
+    /// @param data the data directory
     /// @param snapshotEntries the number of applied entries between snapshots
     /// @param isChecked whether it checks its log, snapshots and state machine at run time
     public record Settings(
@@ -38,7 +38,7 @@ public final class MatchingEngine implements AutoCloseable {
             long snapshotEntries,
             boolean isChecked) {}
 
-    /// How long a leader that closes waits for another member to take over.
+    /// How long a leader that shuts down waits for the leadership transfer.
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final RaftMember<Outcome> member;
@@ -51,9 +51,9 @@ public final class MatchingEngine implements AutoCloseable {
         this.exchange = exchange;
     }
 
-    /// Starts a member. It listens when this returns, but it may not know a leader yet.
+    /// Starts a member. It is listening when this returns, but may not know a leader yet.
     ///
-    /// @throws IOException when its folder or one of its ports cannot be used
+    /// @throws IOException if its data directory or one of its ports cannot be used
     public static MatchingEngine start(Settings settings) throws IOException {
         var exchange = new Exchange();
         var builder =
@@ -94,7 +94,7 @@ public final class MatchingEngine implements AutoCloseable {
         return exchange;
     }
 
-    /// Closes the member. If it leads, it first transfers leadership.
+    /// Closes the member. A leader first transfers leadership.
     @Override
     public void close() {
         port.close();

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 
 /// Runs one member. It adds the numbers in its input, and prints the counter for an empty line. The
-/// arguments are its id, all members as `1=host:port,2=host:port`, and its folder.
+/// arguments are its id, all members as `1=host:port,2=host:port`, and its data directory.
 public final class Main {
     private Main() {}
 
@@ -42,9 +42,9 @@ public final class Main {
                             : node.propose(Counter.add(Long.parseLong(line))).join().result();
             return value.toString();
         } catch (NumberFormatException _) {
-            return "a number adds, an empty line reads";
+            return "enter a number to add, or an empty line to read";
         } catch (CompletionException failure) {
-            return "no answer: " + failure.getCause();
+            return "request failed: " + failure.getCause();
         }
     }
 }

@@ -7,9 +7,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The resting orders of one side: price levels, best first, each a queue in order of arrival. To
-/// find, add or remove an order costs the logarithm of the number of levels, however many orders a
-/// level has.
+/// The resting orders of one side: price levels, best first, each a FIFO queue. Finding, adding or
+/// removing an order is logarithmic in the number of levels, regardless of the number of orders per
+/// level.
 final class BookSide {
     private final NavigableMap<Price, LinkedHashMap<Long, Order>> levels;
 

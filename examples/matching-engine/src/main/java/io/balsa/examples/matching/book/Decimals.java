@@ -2,7 +2,7 @@ package io.balsa.examples.matching.book;
 
 import java.math.BigDecimal;
 
-/// Converts decimals to whole numbers and back, without rounding.
+/// Converts between decimals and fixed-point integers, without rounding.
 final class Decimals {
     /// A tick and a lot are both one ten-thousandth.
     private static final int DIGITS = 4;
@@ -19,11 +19,11 @@ final class Decimals {
     static long units(String what, BigDecimal value) {
         if (value.signum() <= 0 || value.compareTo(MAX_DECIMAL) > 0) {
             throw new IllegalArgumentException(
-                    "a %s is more than 0 and at most %s".formatted(what, MAX_DECIMAL));
+                    "a %s must be greater than 0 and at most %s".formatted(what, MAX_DECIMAL));
         }
         if (value.stripTrailingZeros().scale() > DIGITS) {
             throw new IllegalArgumentException(
-                    "a %s has at most %d decimals".formatted(what, DIGITS));
+                    "a %s must have at most %d decimals".formatted(what, DIGITS));
         }
         return value.movePointRight(DIGITS).longValueExact();
     }

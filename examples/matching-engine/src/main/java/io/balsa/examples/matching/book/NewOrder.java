@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record NewOrder(long id, Side side, Volume volume, @Nullable Price limit) {
     public NewOrder {
         if (volume.isNone()) {
-            throw new IllegalArgumentException("an order has a volume");
+            throw new IllegalArgumentException("an order needs a volume");
         }
     }
 

@@ -9,7 +9,7 @@ package io.balsa.examples.matching.book;
 public record Order(long sequence, Side side, Price price, Volume volume, long id) {
     public Order {
         if (volume.isNone()) {
-            throw new IllegalArgumentException("an order without volume does not rest");
+            throw new IllegalArgumentException("a resting order needs a volume");
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 /// The best bid is always below the best ask, because orders that can trade with each other have
 /// traded.
 public final class OrderBook {
-    /// The largest number of resting orders. Beyond that, limit orders are refused, even if they
+    /// The maximum number of resting orders. Beyond it, limit orders are rejected, even if they
     /// would trade.
     public static final int ORDERS_MAX = 1_000_000;
 
@@ -30,9 +30,9 @@ public final class OrderBook {
         this.ordersMax = ordersMax;
     }
 
-    /// A book with the orders and the sequence number that [#orders] and [#sequence] have returned.
+    /// Rebuilds a book from the results of [#orders] and [#sequence].
     ///
-    /// @throws IllegalArgumentException when no book can have these
+    /// @throws IllegalArgumentException if they do not form a valid book
     public static OrderBook of(long sequence, List<Order> orders) {
         var book = new OrderBook();
         book.sequence = sequence;
@@ -40,12 +40,12 @@ public final class OrderBook {
             if (order.sequence() <= 0
                     || order.sequence() > sequence
                     || book.bySequence.put(order.sequence(), order) != null) {
-                throw new IllegalArgumentException("no book holds " + order);
+                throw new IllegalArgumentException("invalid or duplicate order " + order);
             }
             book.side(order.side()).add(order);
         }
         if (orders.size() > ORDERS_MAX || book.isCrossed() || !book.orders().equals(orders)) {
-            throw new IllegalArgumentException("these orders are not as a book has them");
+            throw new IllegalArgumentException("the orders do not form a valid book");
         }
         return book;
     }
@@ -66,7 +66,7 @@ public final class OrderBook {
         return bySequence.size();
     }
 
-    /// Whether limit orders are refused.
+    /// Whether limit orders are rejected.
     public boolean isFull() {
         return bySequence.size() >= ordersMax;
     }

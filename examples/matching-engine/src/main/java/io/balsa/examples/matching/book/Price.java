@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 public record Price(long ticks) implements Comparable<Price> {
     public Price {
         if (ticks <= 0 || ticks > Decimals.MAX) {
-            throw new IllegalArgumentException("no price has %d ticks".formatted(ticks));
+            throw new IllegalArgumentException("invalid price of %d ticks".formatted(ticks));
         }
     }
 

@@ -10,7 +10,7 @@ public record Volume(long lots) implements Comparable<Volume> {
 
     public Volume {
         if (lots < 0 || lots > Decimals.MAX) {
-            throw new IllegalArgumentException("no volume has %d lots".formatted(lots));
+            throw new IllegalArgumentException("invalid volume of %d lots".formatted(lots));
         }
     }
 

@@ -40,7 +40,7 @@ public final class Api {
 
     record Request(String method, String path, String body, boolean wantsJson) {}
 
-    /// Answers a request, however long the group takes.
+    /// Handles a request, blocking until the group has completed it.
     Response answer(Request request) throws InterruptedException {
         try {
             return switch (request.method() + " " + request.path()) {
@@ -55,8 +55,7 @@ public final class Api {
                 case "POST /raft-append", "POST /raft-vote", "POST /raft-snapshot" ->
                         JsonResponses.failure(
                                 404,
-                                "members talk to each other at a port of their own, "
-                                        + engine.raftAddress());
+                                "members communicate over the peer port, " + engine.raftAddress());
                 default ->
                         JsonResponses.failure(
                                 404, "no route %s %s".formatted(request.method(), request.path()));

@@ -2,7 +2,7 @@ package io.balsa.examples.matching.http;
 
 import io.balsa.raft.node.RaftException;
 
-/// The HTTP answers for failures of the member.
+/// Maps failures of the member to HTTP responses.
 final class FailureResponses {
     private FailureResponses() {}
 
@@ -12,8 +12,8 @@ final class FailureResponses {
                     status(failure),
                     failure.getMessage()
                             + (failure.mayHaveHappened()
-                                    ? "; it may have been done"
-                                    : "; it was not done"));
+                                    ? "; it may have been applied"
+                                    : "; it was not applied"));
         }
         throw new IllegalStateException(cause);
     }

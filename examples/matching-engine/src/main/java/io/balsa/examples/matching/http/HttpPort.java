@@ -16,10 +16,11 @@ import java.util.concurrent.Executors;
 
 /// The JDK's HTTP server, with a virtual thread for each request.
 public final class HttpPort implements AutoCloseable {
-    /// Requests with a larger body are refused.
+    /// Requests with a larger body are rejected.
     static final int BODY_BYTES_MAX = 1 << 20;
 
-    /// Up to this many times as much is read and dropped, so that the client can read the answer.
+    /// Up to this multiple of the limit is read and discarded, so that the client can read the
+    /// response.
     private static final int PASSED_OVER_MAX = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
@@ -32,9 +33,9 @@ public final class HttpPort implements AutoCloseable {
         this.server = server;
     }
 
-    /// Listens at `address`, and answers with the results of `api`.
+    /// Listens on `address`, and serves `api`.
     ///
-    /// @throws IOException when it cannot listen there
+    /// @throws IOException if it cannot listen there
     public static HttpPort open(InetSocketAddress address, Api api) throws IOException {
         var port = new HttpPort(HttpServer.create(address, BACKLOG));
         port.server.createContext("/", exchange -> answer(exchange, api));
@@ -43,7 +44,7 @@ public final class HttpPort implements AutoCloseable {
         return port;
     }
 
-    /// The address on which it listens, with the real port if any free one was chosen.
+    /// The listen address, with the actual port if an ephemeral one was requested.
     public InetSocketAddress address() {
         return server.getAddress();
     }
@@ -63,7 +64,7 @@ public final class HttpPort implements AutoCloseable {
         if (body.length > BODY_BYTES_MAX) {
             passOver(exchange.getRequestBody());
             return JsonResponses.failure(
-                    413, "a request has at most %d bytes".formatted(BODY_BYTES_MAX));
+                    413, "the request body is larger than %d bytes".formatted(BODY_BYTES_MAX));
         }
         var accept = exchange.getRequestHeaders().getFirst("Accept");
         var request =
@@ -78,13 +79,12 @@ public final class HttpPort implements AutoCloseable {
             Thread.currentThread().interrupt();
             return JsonResponses.failure(503, "this member is shutting down");
         } catch (RuntimeException e) {
-            LOG.error("could not answer {} {}", request.method(), request.path(), e);
-            return JsonResponses.failure(500, "this member made a mistake; its log says which");
+            LOG.error("could not handle {} {}", request.method(), request.path(), e);
+            return JsonResponses.failure(500, "internal error; see this member's log");
         }
     }
 
-    /// If a connection is closed while there is more to read, it is reset, and the client may not
-    /// get the answer.
+    /// Closing a connection with unread data resets it, and the client may miss the response.
     private static void passOver(InputStream rest) throws IOException {
         for (var i = 0; i < PASSED_OVER_MAX; i++) {
             if (rest.readNBytes(BODY_BYTES_MAX).length == 0) {

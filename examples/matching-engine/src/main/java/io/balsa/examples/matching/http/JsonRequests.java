@@ -15,7 +15,7 @@ import io.balsa.examples.matching.machine.Command;
 
 import org.jspecify.annotations.Nullable;
 
-/// Reads the requests of clients.
+/// Parses client requests.
 final class JsonRequests {
     private static final ObjectMapper JSON =
             JsonMapper.builder()
@@ -36,7 +36,7 @@ final class JsonRequests {
             }
             return node;
         } catch (JsonProcessingException e) {
-            throw new BadRequest("the body is no JSON: " + e.getOriginalMessage());
+            throw new BadRequest("the body is not valid JSON: " + e.getOriginalMessage());
         }
     }
 
@@ -68,7 +68,7 @@ final class JsonRequests {
                 switch (text(order, "live")) {
                     case "Limit" -> true;
                     case "Market" -> false;
-                    default -> throw new BadRequest("live is Limit or Market");
+                    default -> throw new BadRequest("live must be Limit or Market");
                 };
         var volume = volume(order);
         var limit = isLimit ? price(order) : null;
@@ -83,7 +83,7 @@ final class JsonRequests {
         }
         var number = u64(sequence != null ? sequence : misspelled, "sequence");
         if (misspelled != null && number != u64(misspelled, "sequance")) {
-            throw new BadRequest("sequence and sequance are two names for one number");
+            throw new BadRequest("sequence and sequance are aliases and must be equal");
         }
         return new Command.Cancel(
                 number,
@@ -95,7 +95,7 @@ final class JsonRequests {
         return switch (text(order, "side")) {
             case "Buy" -> Side.BUY;
             case "Sell" -> Side.SELL;
-            default -> throw new BadRequest("side is Buy or Sell");
+            default -> throw new BadRequest("side must be Buy or Sell");
         };
     }
 
@@ -118,7 +118,7 @@ final class JsonRequests {
     private static JsonNode number(JsonNode order, String name) throws BadRequest {
         var value = required(order, name);
         if (!value.isNumber()) {
-            throw new BadRequest(name + " is a number");
+            throw new BadRequest(name + " must be a number");
         }
         return value;
     }
@@ -129,7 +129,7 @@ final class JsonRequests {
                 || !value.isIntegralNumber()
                 || value.bigIntegerValue().signum() < 0
                 || value.bigIntegerValue().bitLength() > U64_BITS) {
-            throw new BadRequest(name + " is a whole number from 0 to 2^64 - 1");
+            throw new BadRequest(name + " must be an integer from 0 to 2^64 - 1");
         }
         return value.bigIntegerValue().longValue();
     }
@@ -137,7 +137,7 @@ final class JsonRequests {
     static String text(JsonNode object, String name) throws BadRequest {
         var value = required(object, name);
         if (!value.isTextual()) {
-            throw new BadRequest(name + " is a text");
+            throw new BadRequest(name + " must be a string");
         }
         return value.textValue();
     }

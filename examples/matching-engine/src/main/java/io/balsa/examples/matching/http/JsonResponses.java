@@ -22,7 +22,7 @@ import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
 
-/// Writes the answers for clients.
+/// Builds the responses for clients.
 final class JsonResponses {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -66,7 +66,7 @@ final class JsonResponses {
         return ok(answer);
     }
 
-    /// The answer to a change of the membership, which entry `id` has completed.
+    /// The response to a membership change that entry `id` has completed.
     static Response changed(EntryId id, Membership membership) {
         var answer = object();
         answer.set("log_id", logId(id));

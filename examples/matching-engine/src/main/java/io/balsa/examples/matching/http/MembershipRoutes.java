@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 
 /// The routes for changes of the membership.
 final class MembershipRoutes {
-    /// The default port for other members is this much higher than the port for clients.
+    /// The default peer port is the client port plus this offset.
     static final int RAFT_PORT_DISTANCE = 1_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -28,7 +28,7 @@ final class MembershipRoutes {
         this.engine = engine;
     }
 
-    /// Creates a group with only this member.
+    /// Bootstraps a single-member group.
     Response init() throws ExecutionException, InterruptedException {
         var node = engine.node();
         var self = node.state().member();
@@ -39,8 +39,8 @@ final class MembershipRoutes {
         return JsonResponses.ok(JsonResponses.nothing());
     }
 
-    /// Adds a member that does not vote, and waits until it has caught up: `[2,"host:port"]` with
-    /// its address for clients, or `{"node_id":2,"addr":"host:port"}` with that for other members.
+    /// Adds a learner, and waits until it has caught up: `[2,"host:port"]` with its client address,
+    /// or `{"node_id":2,"addr":"host:port"}` with its peer address.
     Response addLearner(JsonNode body) throws BadRequest, ExecutionException, InterruptedException {
         var isPair = body.isArray() && body.size() == 2;
         var id = id(isPair ? body.get(0) : JsonRequests.required(body, "node_id"));
@@ -54,7 +54,7 @@ final class MembershipRoutes {
         return JsonResponses.changed(entry.id(), entry.membership());
     }
 
-    /// Makes the members in the list the voters. All other voters are removed for good.
+    /// Makes the listed members the voters. All other voters are removed permanently.
     Response changeMembership(JsonNode body)
             throws BadRequest, ExecutionException, InterruptedException {
         if (!body.isArray() || body.isEmpty()) {
@@ -78,7 +78,7 @@ final class MembershipRoutes {
 
     private static MemberId id(JsonNode value) throws BadRequest {
         if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() <= 0) {
-            throw new BadRequest("a member id is a positive whole number");
+            throw new BadRequest("a member id must be a positive integer");
         }
         return MemberId.of(value.longValue());
     }

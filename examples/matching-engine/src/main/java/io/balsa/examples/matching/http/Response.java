@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/// An answer to a request.
+/// An HTTP response.
 record Response(int status, String contentType, String body) {
     static Response json(int status, JsonNode body) {
         return new Response(status, "application/json", body.toString());

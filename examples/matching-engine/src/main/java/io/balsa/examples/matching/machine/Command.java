@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A command for an [Exchange].
 public sealed interface Command {
-    /// Sets a key to a text.
+    /// Sets a key to a string.
     record Set(String key, String value) implements Command {}
 
     /// Places an order.

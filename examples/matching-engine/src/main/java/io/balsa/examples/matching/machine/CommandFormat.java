@@ -82,11 +82,11 @@ public final class CommandFormat {
         try {
             var command = read(input);
             if (input.hasRemaining()) {
-                throw new IllegalArgumentException("bytes are left behind the command");
+                throw new IllegalArgumentException("trailing bytes after the command");
             }
             return command;
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("the command ends too early", e);
+            throw new IllegalArgumentException("the command is truncated", e);
         }
     }
 
@@ -100,7 +100,7 @@ public final class CommandFormat {
             case PLACE -> {
                 var side = side(input);
                 if (side == null) {
-                    throw new IllegalArgumentException("an order has a side");
+                    throw new IllegalArgumentException("an order needs a side");
                 }
                 var volume = new Volume(input.getLong());
                 var limit = price(input);
@@ -111,13 +111,13 @@ public final class CommandFormat {
                 var price = price(input);
                 yield new Command.Cancel(input.getLong(), side, price);
             }
-            default -> throw new IllegalArgumentException("no command begins with " + kind);
+            default -> throw new IllegalArgumentException("unknown command type " + kind);
         };
     }
 
     private static String text(ByteBuffer input, int length) {
         if (length < 0) {
-            throw new IllegalArgumentException("a text has no negative length");
+            throw new IllegalArgumentException("negative string length");
         }
         if (length > input.remaining()) {
             throw new BufferUnderflowException();
@@ -133,7 +133,7 @@ public final class CommandFormat {
             case EITHER -> null;
             case BUY -> Side.BUY;
             case SELL -> Side.SELL;
-            default -> throw new IllegalArgumentException("no side is written as " + side);
+            default -> throw new IllegalArgumentException("unknown side " + side);
         };
     }
 

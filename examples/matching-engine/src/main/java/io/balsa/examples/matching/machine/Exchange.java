@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A replicated order book and a map of texts. Invalid commands are refused and never stop the
+/// A replicated order book and a map of strings. Invalid commands are rejected and never stop the
 /// member.
 ///
 /// Commands and queries come from one thread at a time, as [StateMachine] guarantees.
@@ -28,7 +28,7 @@ public final class Exchange implements StateMachine<Outcome> {
         try {
             return apply(CommandFormat.decode(command));
         } catch (IllegalArgumentException malformed) {
-            return new Outcome.Rejected("this is no command: " + malformed.getMessage());
+            return new Outcome.Rejected("invalid command: " + malformed.getMessage());
         }
     }
 
@@ -38,7 +38,7 @@ public final class Exchange implements StateMachine<Outcome> {
             case Command.Place(var order) -> {
                 if (order.limit() != null && book.isFull()) {
                     yield new Outcome.Rejected(
-                            "the book is full: %d orders rest".formatted(book.size()));
+                            "the book is full: it has %d resting orders".formatted(book.size()));
                 }
                 yield new Outcome.Placed(book.place(order));
             }
@@ -56,22 +56,21 @@ public final class Exchange implements StateMachine<Outcome> {
         if (set.key().length() > ExchangeLimits.KEY_CHARACTERS_MAX
                 || set.value().length() > ExchangeLimits.VALUE_CHARACTERS_MAX) {
             return new Outcome.Rejected(
-                    "a key has at most %d characters, a value %d"
+                    "a key may have at most %d characters, a value %d"
                             .formatted(
                                     ExchangeLimits.KEY_CHARACTERS_MAX,
                                     ExchangeLimits.VALUE_CHARACTERS_MAX));
         }
         if (values.size() >= ExchangeLimits.KEYS_MAX && !values.containsKey(set.key())) {
-            return new Outcome.Rejected(
-                    "there are %d keys, and no more may be".formatted(values.size()));
+            return new Outcome.Rejected("the limit of %d keys is reached".formatted(values.size()));
         }
         values.put(set.key(), set.value());
         return new Outcome.Stored(set.value());
     }
 
-    // ---- Queries: on the apply lane, by way of a read ----
+    // ---- Queries: call these only inside a read ----
 
-    /// The text of a key, null if it has none.
+    /// The value of a key, null if it has none.
     public @Nullable String value(String key) {
         return values.get(key);
     }
@@ -111,7 +110,7 @@ public final class Exchange implements StateMachine<Outcome> {
         try {
             book = OrderBook.of(state.sequence(), state.orders());
         } catch (IllegalArgumentException e) {
-            throw new IOException("the snapshot holds no order book", e);
+            throw new IOException("the snapshot contains an invalid order book", e);
         }
         values = new TreeMap<>(state.values());
     }

@@ -65,16 +65,16 @@ public record ExchangeState(long sequence, List<Order> orders, SortedMap<String,
             var format = data.readInt();
             if (format != FORMAT) {
                 throw new IOException(
-                        "the snapshot has format %d, and only %d is known"
+                        "the snapshot has format %d, but only %d is supported"
                                 .formatted(format, FORMAT));
             }
             var state = new ExchangeState(data.readLong(), readOrders(data), readValues(data));
             if (data.read() >= 0) {
-                throw new IOException("the snapshot goes on behind its end");
+                throw new IOException("trailing bytes after the snapshot");
             }
             return state;
         } catch (IllegalArgumentException e) {
-            throw new IOException("the snapshot holds what cannot be", e);
+            throw new IOException("the snapshot contains invalid data", e);
         }
     }
 
@@ -95,7 +95,7 @@ public record ExchangeState(long sequence, List<Order> orders, SortedMap<String,
         return switch (side) {
             case 1 -> Side.BUY;
             case 2 -> Side.SELL;
-            default -> throw new IOException("no side is written as " + side);
+            default -> throw new IOException("unknown side " + side);
         };
     }
 
@@ -117,7 +117,8 @@ public record ExchangeState(long sequence, List<Order> orders, SortedMap<String,
     private static String readText(DataInputStream data) throws IOException {
         var length = data.readInt();
         if (length < 0 || length > Integer.BYTES * ExchangeLimits.VALUE_CHARACTERS_MAX) {
-            throw new IOException("no text of the snapshot has %d bytes".formatted(length));
+            throw new IOException(
+                    "invalid string length in the snapshot: %d bytes".formatted(length));
         }
         var bytes = new byte[length];
         data.readFully(bytes);

@@ -20,6 +20,6 @@ public sealed interface Outcome {
 
     /// Nothing was changed.
     ///
-    /// @param reason a text for people
+    /// @param reason a human-readable message
     record Rejected(String reason) implements Outcome {}
 }

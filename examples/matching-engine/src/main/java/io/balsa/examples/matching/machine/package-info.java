@@ -1,7 +1,7 @@
-/// The exchange as a replicated state machine: an order book and a map of texts.
+/// The exchange as a replicated state machine: an order book and a map of strings.
 ///
-/// Start with [Exchange], the state machine. Programs can use it without the HTTP server of this
-/// example: they propose the bytes that [CommandFormat] makes of a [Command], and get an [Outcome].
+/// Start with [Exchange], the state machine. Applications can use it without this example's HTTP
+/// server: they propose a [Command] encoded by [CommandFormat], and get an [Outcome].
 /// [ExchangeState] is the content of a snapshot.
 @NullMarked
 package io.balsa.examples.matching.machine;
