@@ -38,7 +38,7 @@ class RollingUpgradeTest {
             if (!NEW_REQUEST.isEmpty() && member.id() < 3) {
                 var response = sendNewRequest();
                 assertThat(response.isOk()).as("%s", response).isFalse();
-                assertThat(response.body()).contains("older version");
+                assertThat(response.body()).contains("too old for this command");
             }
         }
 

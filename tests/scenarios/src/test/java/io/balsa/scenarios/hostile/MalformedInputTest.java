@@ -71,7 +71,7 @@ class MalformedInputTest {
     private static void sendInvalidText(MemberHttpClient http) throws InterruptedException {
         assertBadRequest(
                 http.post("/kv/write", "{\"key\":\"\\ud800\",\"value\":\"x\"}"),
-                "half of a surrogate pair");
+                "unpaired surrogate");
         assertBadRequest(
                 http.post("/kv/write", "{\"key\":\"k\",\"value\":\"x\""), "malformed JSON");
         assertBadRequest(http.post("/kv/%ff", "x"), "percent-encoding");
