@@ -1,4 +1,4 @@
-# Alerts for Prometheus on the metrics of all members of a cluster. docs/operate/operations.md says
+# Prometheus alerts for the members of a cluster. docs/operate/operations.md explains
 # what to do about each. Load the file with rule_files in prometheus.yml.
 groups:
   - name: balsa
@@ -8,30 +8,30 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No member leads. Nobody can write.
+          summary: The cluster has no leader and cannot accept writes.
       - alert: BalsaMemberDown
         expr: up{job=~".*balsa.*"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
+          summary: "{{ $labels.instance }} is unreachable."
       - alert: BalsaMemberDoesNotCount
         expr: raft_follower_counts == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Member {{ $labels.follower }} is down, or has lost data. The cluster can lose one member less."
+          summary: "Member {{ $labels.follower }} is down or has lost data. The cluster tolerates one failure fewer."
       - alert: BalsaDiskNotWritable
         expr: raft_disk_writable == 0
         for: 10s
         labels: {severity: critical}
         annotations:
-          summary: The disk of member {{ $labels.node_id }} is full or does not answer.
+          summary: The disk of member {{ $labels.node_id }} is full or stalled.
       - alert: BalsaDiverged
         expr: raft_divergences_total > 0
         labels: {severity: critical}
         annotations:
-          summary: Member {{ $labels.node_id }} holds other data than another member.
+          summary: Member {{ $labels.node_id }} has diverged from another member.
       - alert: BalsaSnapshotMergeFails
         expr: sum by (node_id, error_code) (increase(raft_snapshot_merge_failed_total[15m])) > 0
         labels: {severity: warning}
@@ -44,9 +44,9 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Member {{ $labels.node_id }} cannot answer more than one request in twenty.
+          summary: More than 5% of the HTTP requests to member {{ $labels.node_id }} are failing.
       - alert: BalsaCertificateExpires
         expr: tls_certificate_expiry_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: The certificate of the {{ $labels.port }} port of member {{ $labels.node_id }} expires in two weeks.
+          summary: The certificate of the {{ $labels.port }} port of member {{ $labels.node_id }} expires within two weeks.

@@ -10,10 +10,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-wire</artifactId>
-  <description>The contracts that clients speak with Balsa, and the stubs made from them.</description>
+  <description>Balsa's gRPC contracts and the stubs generated from them.</description>
 
   <properties>
-    <!-- Its users may have an older Java than the server. Only its tests start servers. -->
+    <!-- Clients may run on an older Java than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <lint>none</lint>
@@ -67,7 +67,7 @@
       </exclusions>
     </dependency>
 
-    <!-- A second opinion on the contract. -->
+    <!-- An independent copy of etcd's contract, for comparison. -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>

@@ -282,7 +282,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     /// Reserves memory for another response message, and returns whether that succeeded.
     ///
     /// @param areSent whether all earlier messages have been sent
-    boolean response(long bytes, boolean areSent) {
+    boolean reserveResponse(long bytes, boolean areSent) {
         if (areSent) {
             response.release();
         }

@@ -431,8 +431,8 @@ class MemoryLimitsTest {
         var call = (CallMemory) tracer;
         assertThat(call.begin(connection, OWNER, false, _ -> {})).isNull();
 
-        assertThat(call.answer(1_000, true)).isTrue();
-        assertThat(call.answer(1_000, false)).isFalse();
+        assertThat(call.reserveResponse(1_000, true)).isTrue();
+        assertThat(call.reserveResponse(1_000, false)).isFalse();
         call.streamClosed(Status.OK);
         assertThat(connection.fallbackResponses().used()).isZero();
     }
@@ -448,7 +448,7 @@ class MemoryLimitsTest {
         assertThat(call.begin(connection(limits, shared), OWNER, false, _ -> {})).isNull();
 
         call.streamClosed(Status.CANCELLED);
-        call.answer(MIB / 2, true);
+        call.reserveResponse(MIB / 2, true);
 
         assertThat(memory.ordinary().responses().used()).isZero();
     }

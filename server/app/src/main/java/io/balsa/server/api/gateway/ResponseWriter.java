@@ -60,11 +60,11 @@ record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     }
 
     /// Some services send messages that are already encoded.
-    private Message message(A message) {
-        if (message instanceof Message message) {
+    private Message message(A response) {
+        if (response instanceof Message message) {
             return message;
         }
-        try (var encoded = method.streamResponse(message)) {
+        try (var encoded = method.streamResponse(response)) {
             return DynamicMessage.parseFrom(type, encoded);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

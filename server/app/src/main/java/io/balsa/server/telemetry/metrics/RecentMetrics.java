@@ -22,6 +22,7 @@ public final class RecentMetrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecentMetrics.class);
 
+    /// One hour.
     static final int SAMPLES = 720;
 
     static final long INTERVAL_MILLIS = 5_000;

@@ -46,7 +46,7 @@ final class RequestSpans {
 
     /// The cluster has returned a result.
     void onResult() {
-        responded = tracer.spanBuilder("answered").setParent(context()).startSpan();
+        responded = tracer.spanBuilder("responded").setParent(context()).startSpan();
     }
 
     /// The response has been sent.

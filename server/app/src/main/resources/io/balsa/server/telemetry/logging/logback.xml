@@ -1,5 +1,5 @@
 <configuration>
-  <!-- Nothing that came from outside can forge a line. -->
+  <!-- Untrusted text cannot forge a log line. -->
   <conversionRule conversionWord="msg" class="io.balsa.server.telemetry.logging.PrintableMessageConverter"/>
   <conversionRule conversionWord="ex" class="io.balsa.server.telemetry.logging.PrintableExceptionConverter"/>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
@@ -10,7 +10,7 @@
   <contextListener class="ch.qos.logback.classic.jul.LevelChangePropagator"/>
   <logger name="audit" level="off"/>
   <logger name="io.grpc" level="warn"/>
-  <!-- Tells with a stack trace what the client is told with a status. -->
+  <!-- Logs a stack trace for errors that the client already gets as a status. -->
   <logger name="io.grpc.netty.NettyServerStream" level="off"/>
   <logger name="io.netty" level="warn"/>
   <root level="info">

@@ -13,7 +13,7 @@ final class FailoverErrors {
     static HttpResponse response(int status, RequestFailure failure) {
         var outcome =
                 switch (failure.outcome()) {
-                    case CHANGE_REJECTED -> "";
+                    case REJECTED -> "";
                     case NOT_APPLIED -> "; it was not applied";
                     case UNKNOWN -> "; it may have been applied";
                 };
