@@ -97,7 +97,7 @@ class DeltaSnapshotsTest {
         try (var client = HttpClient.newHttpClient()) {
             var text = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
             var line = Pattern.compile("(?m)^" + name + " ([0-9.E]+)$").matcher(text.body());
-            return line.find() ? Double.parseDouble(line.cluster(1)) : 0;
+            return line.find() ? Double.parseDouble(line.group(1)) : 0;
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

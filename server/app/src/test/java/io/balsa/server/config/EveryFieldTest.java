@@ -271,9 +271,9 @@ class EveryFieldTest {
 
     @Test
     void acceptsOnlyAHexClusterIdAndOnlyForJoining() {
-        saysWhatIsWrongAndWhere(
+        reportsWhatIsWrongAndWhere(
                 "cluster.id = \"blue\"", "cluster.id must be 1 to 16 hexadecimal digits");
-        saysWhatIsWrongAndWhere(
+        reportsWhatIsWrongAndWhere(
                 "cluster.id = \"b965b44c741dbcd8\"", "cluster.id applies only to a joining member");
     }
 

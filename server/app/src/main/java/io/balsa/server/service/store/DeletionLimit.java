@@ -125,8 +125,8 @@ public final class DeletionLimit {
             return CompletableFuture.failedFuture(
                     RequestFailure.invalid(
                             ("the keys to delete or overwrite take %d bytes, but"
-                                            + " history.heap_percent allows %d: delete smaller ranges,"
-                                            + " one at a time")
+                                            + " history.heap_percent allows %d:"
+                                            + " delete smaller ranges, one at a time")
                                     .formatted(sizes.deleted, bytesMax)));
         }
         if (inFlight.addAndGet(sizes.deleted) + sizes.history > 2 * bytesMax) {

@@ -115,7 +115,8 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/init", "[]")).startsWith("200 {\"Err\":{\"AlreadyFounded\"");
         assertThat(http.post(server, "/change-membership", "[1,9]"))
                 .startsWith(
-                        "200 {\"Err\":{\"UnknownMember\":{\"message\":\"the cluster has no member 9");
+                        "200 {\"Err\":{\"UnknownMember\":{\"message\":\""
+                                + "the cluster has no member 9");
         assertThat(http.post(server, "/change-membership", "[]"))
                 .startsWith("200 {\"Err\":{\"Refused\":{\"message\":\"no voter would be left");
     }
