@@ -60,7 +60,7 @@ class InstallFailureTest {
 
     @Test
     void hasNoCodeForAFullDisk() {
-        assertThat(line(new DiskFullException("no room"))).doesNotContain("error_key");
+        assertThat(line(new DiskFullException("no space"))).doesNotContain("error_key");
     }
 
     private static IOException rejection(ExampleState state, int bytes) {

@@ -89,8 +89,8 @@ class InvalidGrpcCallsTest {
             assertThat(all(socket.getInputStream())).contains("too_many_rststreams");
         }
         try (var socket = new Socket(address.host(), address.port())) {
-            var ask = "GET /metrics HTTP/1.0\r\n\r\n";
-            socket.getOutputStream().write(ask.getBytes(US_ASCII));
+            var scrape = "GET /metrics HTTP/1.0\r\n\r\n";
+            socket.getOutputStream().write(scrape.getBytes(US_ASCII));
 
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
                     .containsPattern("grpc_calls_cancelled_total\\{node_id=\"1\"} [1-9]");

@@ -26,7 +26,7 @@ import java.util.Map;
 /// Checks how rejected votes are counted. With pre-vote they are rare, so the test uses a member
 /// that missed an election.
 class RejectedVotesTest {
-    private static final MemberId ASKED = MemberId.of(1);
+    private static final MemberId VOTER = MemberId.of(1);
     private static final MemberId CANDIDATE = MemberId.of(9);
 
     @RegisterExtension final TestMembers members = new TestMembers();
@@ -40,19 +40,19 @@ class RejectedVotesTest {
         assertThat(earlier).isPositive();
         assertThat(rejected(server)).isZero();
         var request = new Message.RequestVote(earlier, EntryId.NONE, false);
-        var asked = Map.of(ASKED, server.peerAddress().peerAddress());
+        var addresses = Map.of(VOTER, server.peerAddress().peerAddress());
         var here = PeerAddress.parse("127.0.0.1:0");
         try (var transport =
                 SocketTransport.open(
                         new TcpProtocol(),
                         new Identity(cluster(), CANDIDATE),
                         here,
-                        asked,
+                        addresses,
                         TransportOptions.DEFAULT)) {
             var link = transport.join(GroupId.FIRST, new Mailbox());
 
             TestMembers.await(() -> {
-                link.send(ASKED, new PeerMessage.Protocol(request, List.of()));
+                link.send(VOTER, new PeerMessage.Protocol(request, List.of()));
                 return rejected(server) > 0;
             });
         }

@@ -49,12 +49,12 @@ class TracingTest {
     @Test
     void aWriteIsOneTraceThroughAllMembers() throws Exception {
         var servers = three(3);
-        var asked = follower(servers);
+        var contacted = follower(servers);
 
-        write(asked, "blue");
+        write(contacted, "blue");
 
         TestMembers.await(() -> spans().size() == 12);
-        var self = Integer.toString(servers.indexOf(asked) + 1);
+        var self = Integer.toString(servers.indexOf(contacted) + 1);
         assertThat(spans())
                 .extracting(span -> member(span) + " " + span.getName())
                 .containsExactlyInAnyOrderElementsOf(

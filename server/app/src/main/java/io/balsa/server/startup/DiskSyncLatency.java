@@ -24,7 +24,7 @@ record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
     private static final int WRITES_MIN = 5;
 
     /// The sampling time. A fast disk finishes earlier, and a slow one is evident by then.
-    private static final long NANOS_ENOUGH = MILLISECONDS.toNanos(100);
+    private static final long SAMPLING_NANOS = MILLISECONDS.toNanos(100);
 
     /// A disk whose p99 latency exceeds this fraction of the election timeout causes elections
     /// under load.
@@ -38,7 +38,8 @@ record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
         try (var file = disk.create(FILE, WRITE_BYTES)) {
             var bytes = ByteBuffer.allocateDirect(WRITE_BYTES);
             var before = nanoClock.getAsLong();
-            while (writes < WRITES_MAX && (writes < WRITES_MIN || before - start < NANOS_ENOUGH)) {
+            while (writes < WRITES_MAX
+                    && (writes < WRITES_MIN || before - start < SAMPLING_NANOS)) {
                 file.write(0, bytes.clear());
                 var after = nanoClock.getAsLong();
                 nanos[writes++] = after - before;

@@ -22,8 +22,8 @@ import java.util.List;
 /// unless a crash interrupted a migration; then both hold the same log.
 public final class LogDirectories {
     private static final String UNFINISHED = ".new";
-    private static final String LEFT = ".old";
-    private static final int BYTES_AT_ONCE = 8 << 20;
+    private static final String OBSOLETE = ".old";
+    private static final int BATCH_BYTES = 8 << 20;
 
     private final DataDirectory directory;
     private final int segmentBytes;
@@ -97,7 +97,7 @@ public final class LogDirectories {
                         ? new LogWrite(ballot, 0, List.of())
                         : LogWrite.reset(ballot, base));
         for (var next = log.firstIndex(); next <= log.lastIndex(); ) {
-            var entries = from.read(next, log.lastIndex(), BYTES_AT_ONCE);
+            var entries = from.read(next, log.lastIndex(), BATCH_BYTES);
             to.write(new LogWrite(null, next - 1, entries));
             next += entries.size();
         }
@@ -107,10 +107,10 @@ public final class LogDirectories {
     void keepOnly(LogKind kept) throws IOException {
         for (var kind : LogKind.values()) {
             FileDisk.deleteDirectory(path(kind, UNFINISHED));
-            FileDisk.deleteDirectory(path(kind, LEFT));
+            FileDisk.deleteDirectory(path(kind, OBSOLETE));
             if (kind != kept && Files.exists(path(kind, ""))) {
-                move(path(kind, ""), path(kind, LEFT));
-                FileDisk.deleteDirectory(path(kind, LEFT));
+                move(path(kind, ""), path(kind, OBSOLETE));
+                FileDisk.deleteDirectory(path(kind, OBSOLETE));
             }
         }
     }

@@ -51,7 +51,7 @@ public final class RaftNodeStarter {
             KvStore store, StorageOpener.Disks disks, SocketTransport transport) {
         var id = config.node().id();
         var raft = config.raft();
-        var world =
+        var environment =
                 new RaftSetup.Environment(
                         transport.runtime(new ThreadRuntime("member-" + id)),
                         disks.log(),
@@ -70,7 +70,7 @@ public final class RaftNodeStarter {
                 raft.options(),
                 config.snapshots(),
                 bootstrap(),
-                world,
+                environment,
                 store);
     }
 

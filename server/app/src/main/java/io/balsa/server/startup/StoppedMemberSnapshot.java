@@ -22,7 +22,7 @@ import java.nio.file.Path;
 /// The last entries may never have been committed. If the other members are permanently lost there
 /// is no way to tell, and keeping them loses no acknowledged write.
 public final class StoppedMemberSnapshot {
-    private static final int BYTES_AT_ONCE = 8 << 20;
+    private static final int BATCH_BYTES = 8 << 20;
 
     private final KvStore store;
     private EntryId last = EntryId.NONE;
@@ -59,7 +59,7 @@ public final class StoppedMemberSnapshot {
     }
 
     private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
-        var directory = Files.createTempDirectory(parent, "balsa-pairs-");
+        var directory = Files.createTempDirectory(parent, "balsa-store-");
         Closeable deletion = () -> FileDisk.deleteDirectory(directory);
         parts.add(deletion);
         return StoreOpener.onDisk(directory, true, parts);
@@ -75,7 +75,7 @@ public final class StoppedMemberSnapshot {
         }
         var end = stores.log().recovery().log().lastIndex();
         while (last.index() < end) {
-            for (var entry : stores.log().read(last.index() + 1, end, BYTES_AT_ONCE)) {
+            for (var entry : stores.log().read(last.index() + 1, end, BATCH_BYTES)) {
                 apply(entry);
             }
         }

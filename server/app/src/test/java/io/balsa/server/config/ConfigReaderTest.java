@@ -142,9 +142,9 @@ class ConfigReaderTest {
                     node.data_dir = 1 | node.data_dir must be a quoted string, not 1
                     cluster.bootstrap = 1 | cluster.bootstrap must be true or false, not 1
                     cluster.peers = [1] | cluster.peers must be an array of tables
-                    node.listen_addr = "2380" | "2380" is no address
-                    node.listen_addr = "::1:2380" | "::1:2380" is no address
-                    node.listen_addr = "h:65536" | "h:65536" is no address
+                    node.listen_addr = "2380" | invalid address "2380"
+                    node.listen_addr = "::1:2380" | invalid address "::1:2380"
+                    node.listen_addr = "h:65536" | invalid address "h:65536"
                     node.nodeid = 1 | unknown key node.nodeid; did you mean node.node_id?
                     raft.heartbeat_ms = 1 | unknown key raft.heartbeat_ms
                     turbo = true | unknown key turbo

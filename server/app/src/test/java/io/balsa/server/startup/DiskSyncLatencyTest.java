@@ -127,7 +127,7 @@ class DiskSyncLatencyTest {
         @Override
         public DiskFile create(String name, long bytes) throws IOException {
             if (isFull) {
-                throw new DiskFullException("the disk is full: make room there");
+                throw new DiskFullException("the disk is full: free some space");
             }
             return slow(disk.create(name, bytes));
         }

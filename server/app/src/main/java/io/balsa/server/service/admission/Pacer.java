@@ -35,7 +35,7 @@ public final class Pacer {
 
     /// Records a use unless the owner is over its rate.
     ///
-    /// @return was it recorded?
+    /// @return whether it was recorded
     public synchronized boolean tryCharge(Object owner, long costNanos, long now) {
         return debt(owner, now) + costNanos <= burstNanos && charge(owner, costNanos, now) <= 0;
     }

@@ -23,18 +23,18 @@ public record AdminPolicy(boolean hasToken, boolean admitsCertificates) {
                 || (admitsCertificates && client.hasCertificate())) {
             return null;
         }
-        var ways = new ArrayList<String>();
+        var remedies = new ArrayList<String>();
         if (hasToken) {
-            ways.add("send \"Authorization: Bearer TOKEN\" with the token in admin.token_file");
+            remedies.add("send \"Authorization: Bearer TOKEN\" with the token in admin.token_file");
         }
         if (admitsCertificates) {
-            ways.add("present a client certificate signed by tls.trusted_ca_file");
+            remedies.add("present a client certificate signed by tls.trusted_ca_file");
         }
         var problem =
                 hasToken && client.token() != Identity.Token.NONE
                         ? "invalid admin token: "
                         : "this operation requires admin credentials: ";
         return RequestFailure.rejected(
-                FailureCategory.UNAUTHENTICATED, problem + String.join(", or ", ways));
+                FailureCategory.UNAUTHENTICATED, problem + String.join(", or ", remedies));
     }
 }

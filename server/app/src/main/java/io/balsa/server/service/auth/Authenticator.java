@@ -25,7 +25,7 @@ public record Authenticator(
     /// The key under which a TLS session caches the identity of its certificate.
     private static final String SESSION_KEY = "io.balsa.identity";
 
-    private static final Identity NOBODY =
+    private static final Identity ANONYMOUS =
             new Identity(Principal.ANONYMOUS, Identity.Token.NONE, false);
     private static final Principal ROOT = new Principal.User(AuthState.ROOT);
 
@@ -35,7 +35,7 @@ public record Authenticator(
     /// @param session null without TLS
     public Identity identify(
             AuthState state, @Nullable String token, @Nullable SSLSession session) {
-        var byCertificate = session == null ? NOBODY : identify(session);
+        var byCertificate = session == null ? ANONYMOUS : identify(session);
         if (token == null) {
             return byCertificate;
         }
@@ -62,7 +62,7 @@ public record Authenticator(
                             Identity.Token.NONE,
                             true);
         } catch (SSLPeerUnverifiedException _) {
-            identity = NOBODY;
+            identity = ANONYMOUS;
         }
         session.putValue(SESSION_KEY, identity);
         return identity;

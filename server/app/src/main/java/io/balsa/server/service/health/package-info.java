@@ -1,4 +1,4 @@
-/// Health checks: can the member serve requests, and do its process and its disk work?
+/// Health checks: readiness, and the liveness of the apply thread and the disk.
 ///
 /// Start with [Readiness], [ApplyProbe] and [DiskProbe].
 @NullMarked

@@ -18,7 +18,7 @@ public record Address(String host, int port) {
 
     /// Reads `host:port`. An IPv6 address needs brackets, as in `[::1]:2379`.
     ///
-    /// @throws IllegalArgumentException when `text` is invalid; the message says how to write it
+    /// @throws IllegalArgumentException if `text` is invalid; the message gives the syntax
     public static Address parse(String text) {
         try {
             var address = PeerAddress.parse(text);
@@ -30,7 +30,7 @@ public record Address(String host, int port) {
 
     private static IllegalArgumentException notAnAddress(String text, Exception cause) {
         return new IllegalArgumentException(
-                "\"%s\" is no address: write host:port, as in 127.0.0.1:2379 or [::1]:2379"
+                "invalid address \"%s\": expected host:port, as in 127.0.0.1:2379 or [::1]:2379"
                         .formatted(text),
                 cause);
     }
@@ -39,7 +39,7 @@ public record Address(String host, int port) {
         return new Address(address.host(), address.port());
     }
 
-    /// Does it mean all addresses of the machine? Then others cannot use it to connect.
+    /// Whether it is a wildcard address, which others cannot connect to.
     public boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::");
     }

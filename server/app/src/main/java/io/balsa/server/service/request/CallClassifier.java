@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 /// Decides whose budgets a call or HTTP request uses. It grants no permission.
 @FunctionalInterface
 public interface CallClassifier {
-    /// Trusts everybody, and takes each IP address for one owner.
+    /// Trusts every client, and treats each IP address as one owner.
     CallClassifier BY_ADDRESS =
             (_, credentials) ->
                     new Classification(

@@ -2,19 +2,19 @@ package io.balsa.server.service.request;
 
 import io.grpc.Context;
 
-/// The memory that counts for the request of a call.
+/// The memory that is accounted to the request of a call.
 ///
-/// Usually that is the whole request, until it is answered. A service that answers after a long
-/// time says so. Such calls stay open, perhaps for days. Together they may use only a part of the
-/// memory for requests, so there is always some for short ones.
+/// By default the whole request counts until its response is sent. A service reports a long-lived
+/// call, which may stay open for days. Together such calls may use only a part of the request
+/// memory, so that some always remains for short ones.
 @FunctionalInterface
 public interface RequestMemory {
-    /// Where a service finds that of its call, while it is being called.
+    /// The context key under which a service finds the memory of the current call.
     Context.Key<RequestMemory> KEY = Context.keyWithDefault("balsa.request-memory", _ -> true);
 
-    /// The call stays open, and its service now keeps only so many bytes of what the client has
-    /// sent. May be called again when that changes.
+    /// Marks the call as long-lived, retaining only `bytes` of what the client has sent. May be
+    /// called again when that changes.
     ///
-    /// @return false if there is no room for that. The service must end the call then
+    /// @return false if there is no capacity for that. The service must then end the call
     boolean stayOpen(long bytes);
 }

@@ -265,7 +265,7 @@ class BypassTest {
         var settings = new HashMap<>(files.settings("tls", "server"));
         settings.put("admin.client_cert_auth", "true");
         var server = members.alone(settings);
-        for (var name : List.of("root", "ann", "stranger", "")) {
+        for (var name : List.of("root", "ann", "unknown", "")) {
             files.settings("tls", name);
         }
         for (var step :
@@ -286,7 +286,7 @@ class BypassTest {
                         "/v3/auth/user/list",
                         "/v3/maintenance/hash")) {
             assertThat(withCertificate(server, directory, "ann", path, "{}")).isEqualTo(403);
-            assertThat(withCertificate(server, directory, "stranger", path, "{}")).isEqualTo(403);
+            assertThat(withCertificate(server, directory, "unknown", path, "{}")).isEqualTo(403);
             assertThat(withCertificate(server, directory, "", path, "{}")).isIn(400, 401);
         }
         assertThat(withCertificate(server, directory, "", "/kv/secret", "x")).isEqualTo(401);

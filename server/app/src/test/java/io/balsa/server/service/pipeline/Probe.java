@@ -92,8 +92,8 @@ final class Probe implements AutoCloseable {
         /// The member could not decide, or could not execute the request, without a quorum.
         UNAVAILABLE,
 
-        /// The request was executed, or found to be invalid, which only an authorized caller is
-        /// told.
+        /// The request was executed, or found to be invalid, which only an authorized caller
+        /// learns.
         PASSED
     }
 

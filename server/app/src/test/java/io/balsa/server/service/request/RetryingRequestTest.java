@@ -40,7 +40,7 @@ class RetryingRequestTest {
     private final RaftException overloaded = new RaftException.Overloaded("someMax", "full");
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final RequestDeadlines patient = new RequestDeadlines(clock, LONG_NANOS);
+    private final RequestDeadlines longDeadlines = new RequestDeadlines(clock, LONG_NANOS);
     private final RequestDeadlines brief = new RequestDeadlines(clock, SHORT_NANOS);
 
     @AfterEach
@@ -81,10 +81,10 @@ class RetryingRequestTest {
     @ParameterizedTest
     @EnumSource(names = {"SESSION_UNKNOWN", "INVALID_AUTH_TOKEN"})
     void aRejectedRetryLeavesTheEarlierOutcomeUnknown(Problem problem) {
-        var attempts = new ArrayDeque<>(List.of(failed(unknown), completedFuture("refused")));
+        var attempts = new ArrayDeque<>(List.of(failed(unknown), completedFuture("rejected")));
         var request =
                 new RetryingRequest<String, String>(
-                        patient,
+                        longDeadlines,
                         attempts::remove,
                         (_, response) -> response.completeExceptionally(RequestFailure.of(problem)),
                         Kind.DEDUPLICATED_WRITE,
@@ -143,7 +143,7 @@ class RetryingRequestTest {
         var self = new CompletableFuture<RetryingRequest<String, String>>();
         self.complete(
                 new RetryingRequest<>(
-                        patient,
+                        longDeadlines,
                         () -> {
                             if (attempts.isEmpty()) {
                                 self.join().expire();
@@ -225,7 +225,7 @@ class RetryingRequestTest {
         var full = new IllegalStateException("no thread is left");
         var request =
                 new RetryingRequest<String, String>(
-                        patient,
+                        longDeadlines,
                         () -> CompletableFuture.completedFuture("done"),
                         (_, _) -> {
                             throw full;
@@ -255,7 +255,7 @@ class RetryingRequestTest {
 
     private CompletableFuture<String> start(
             Kind kind, Supplier<CompletableFuture<String>> attempt) {
-        return start(patient, kind, attempt);
+        return start(longDeadlines, kind, attempt);
     }
 
     private CompletableFuture<String> startBriefly(
@@ -280,7 +280,8 @@ class RetryingRequestTest {
 
     private static RequestFailure failure(CompletableFuture<String> response) {
         try {
-            throw new AssertionError("answered " + response.orTimeout(30, TimeUnit.SECONDS).join());
+            throw new AssertionError(
+                    "completed with " + response.orTimeout(30, TimeUnit.SECONDS).join());
         } catch (CompletionException expected) {
             if (expected.getCause() instanceof RequestFailure failure) {
                 return failure;
