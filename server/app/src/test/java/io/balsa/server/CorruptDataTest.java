@@ -76,8 +76,7 @@ class CorruptDataTest {
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
     }
 
-    /// Members write deltas only for large stores. This one's content does not matter, because it
-    /// will be corrupted.
+    /// Ensures that there is a delta. Its content is irrelevant, because it will be corrupted.
     private static void addDelta(Path directory) throws IOException {
         try (var snapshots = DiskSnapshots.open(FileDisk.open(directory))) {
             var base = requireNonNull(snapshots.newest());
