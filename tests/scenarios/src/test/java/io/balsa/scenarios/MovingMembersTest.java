@@ -54,7 +54,7 @@ class MovingMembersTest {
 
         var start = System.nanoTime();
         assertThatThrownBy(() -> balsa(List.of(removed), "get", "greeting", "--timeout", "30s"))
-                .hasMessageContaining("removed from its");
+                .hasMessageContaining("removed from its cluster");
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
         removed.kill();
     }

@@ -97,7 +97,7 @@ class SecurityTest {
     void rejectsAPeerCertificateOfAnotherAuthority() throws Exception {
         TestAuthority.named("another").issue("peers").write(directory, "peers");
 
-        expect("peer_tls.cert_file: other members would refuse");
+        expect("peer_tls.cert_file: other members would reject");
     }
 
     @Test
@@ -117,7 +117,7 @@ class SecurityTest {
         assertThatThrownBy(() -> ConfigReader.withoutFile(settings))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("tls.key_file: " + directory.resolve("clients-key.pem"))
-                .hasMessageContaining("does not exist: make it, or name another")
+                .hasMessageContaining("does not exist: create it, or correct the path")
                 .hasMessageContaining("peer_tls.cert_file: " + directory.resolve("peers.pem"))
                 .hasMessageContaining("-----BEGIN CERTIFICATE-----")
                 .hasMessageContaining("does not contain a valid token: it must have 16 to 1024")
