@@ -37,7 +37,7 @@ public final class Credentials implements AutoCloseable {
     private final ScheduledExecutorService watch;
     private final ExpiryWarnings warnings;
     private volatile LoadedCredentials loaded;
-    private TlsFileContents judged;
+    private TlsFileContents lastLoaded;
     private @Nullable TlsFileContents seen;
     private @Nullable String unreadable;
 
@@ -45,8 +45,8 @@ public final class Credentials implements AutoCloseable {
         this.name = name;
         this.files = files;
         this.clock = clock;
-        this.judged = TlsFileContents.read(files);
-        this.loaded = LoadedCredentials.of(judged, clock.instant());
+        this.lastLoaded = TlsFileContents.read(files);
+        this.loaded = LoadedCredentials.of(lastLoaded, clock.instant());
         this.warnings = new ExpiryWarnings(name);
         // Its thread starts with its first task.
         this.watch = Executors.newSingleThreadScheduledExecutor(Credentials::daemon);
@@ -71,11 +71,11 @@ public final class Credentials implements AutoCloseable {
     ///
     /// @throws TlsException if the files cannot be used
     @SuppressWarnings("FutureReturnValueIgnored") // Cancelled by close().
-    public static Credentials open(String name, TlsFiles files, Duration pause)
+    public static Credentials open(String name, TlsFiles files, Duration interval)
             throws TlsException {
         var credentials = new Credentials(name, files, Clock.systemUTC());
         credentials.watch.scheduleWithFixedDelay(
-                credentials::look, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
+                credentials::poll, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
         return credentials;
     }
 
@@ -98,23 +98,24 @@ public final class Credentials implements AutoCloseable {
 
     /// The earliest expiry in this process's certificate chain; empty if it has no certificate.
     public Optional<Instant> expiry() {
-        return CertificateValidity.expiry(loaded.shown());
+        return CertificateValidity.expiry(loaded.presented());
     }
 
     /// The earliest expiry among the trusted CAs; empty if they are the JDK's defaults.
     public Optional<Instant> authorityExpiry() {
-        return CertificateValidity.expiry(loaded.believed());
+        return CertificateValidity.expiry(loaded.trusted());
     }
 
     /// Checks the files for changes and the certificates for expiry.
-    synchronized void look() {
-        lookAtFiles();
+    synchronized void poll() {
+        pollFiles();
         var now = clock.instant();
         var used = loaded;
-        warnings.look(Stream.of(used.shown(), used.believed()).flatMap(List::stream).toList(), now);
+        warnings.poll(
+                Stream.of(used.presented(), used.trusted()).flatMap(List::stream).toList(), now);
     }
 
-    private void lookAtFiles() {
+    private void pollFiles() {
         TlsFileContents found;
         try {
             found = TlsFileContents.read(files);
@@ -128,14 +129,14 @@ public final class Credentials implements AutoCloseable {
             return;
         }
         unreadable = null;
-        if (found.equals(seen) && !found.equals(judged)) {
-            judge(found);
+        if (found.equals(seen) && !found.equals(lastLoaded)) {
+            reload(found);
         }
         seen = found;
     }
 
-    private void judge(TlsFileContents found) {
-        judged = found;
+    private void reload(TlsFileContents found) {
+        lastLoaded = found;
         try {
             var loaded = LoadedCredentials.of(found, clock.instant());
             warnOfRisks(this.loaded.peer(), loaded.peer());

@@ -23,7 +23,7 @@ final class ExpiryWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryWarnings.class);
 
     private final String name;
-    private final Map<CertificateValidity, Integer> told = new HashMap<>();
+    private final Map<CertificateValidity, Integer> logged = new HashMap<>();
 
     /// @param name what uses the certificates, for log lines
     ExpiryWarnings(String name) {
@@ -31,19 +31,19 @@ final class ExpiryWarnings {
     }
 
     /// Logs the warnings that are due and were not logged yet.
-    void look(List<CertificateValidity> certificates, Instant now) {
-        told.keySet().retainAll(certificates);
+    void poll(List<CertificateValidity> certificates, Instant now) {
+        logged.keySet().retainAll(certificates);
         for (var certificate : certificates) {
-            var nearness = nearness(certificate, now);
-            var before = told.put(certificate, nearness);
-            if (nearness > (before == null ? 0 : before)) {
-                LOG.warn("{}", words(certificate, now));
+            var urgency = urgency(certificate, now);
+            var before = logged.put(certificate, urgency);
+            if (urgency > (before == null ? 0 : before)) {
+                LOG.warn("{}", message(certificate, now));
             }
         }
     }
 
     /// How many of the warning dates, including the expiry, have passed.
-    private static int nearness(CertificateValidity certificate, Instant now) {
+    private static int urgency(CertificateValidity certificate, Instant now) {
         var left = Duration.between(now, certificate.last());
         if (left.isNegative()) {
             return AHEAD.size() + 1;
@@ -55,29 +55,29 @@ final class ExpiryWarnings {
                         .count();
     }
 
-    private String words(CertificateValidity certificate, Instant now) {
-        var isOver = now.isAfter(certificate.last());
+    private String message(CertificateValidity certificate, Instant now) {
+        var isExpired = now.isAfter(certificate.last());
         var isAuthority = certificate.part() == Part.AUTHORITIES;
         var subject =
                 isAuthority
                         ? "the CA %s in %s, trusted by %s,"
                         : "the certificate of %s in %s, presented by %s,";
-        var when = isOver ? "expired at %s" : "expires at %s, in %s";
+        var when = isExpired ? "expired at %s" : "expires at %s, in %s";
         var left = left(Duration.between(now, certificate.last()));
         return "%s %s: %s"
                 .formatted(
                         subject.formatted(certificate.name(), certificate.file(), name),
                         when.formatted(certificate.last(), left),
-                        remedy(isAuthority, isOver));
+                        remedy(isAuthority, isExpired));
     }
 
-    private static String remedy(boolean isAuthority, boolean isOver) {
+    private static String remedy(boolean isAuthority, boolean isExpired) {
         if (isAuthority) {
-            return (isOver ? "certificates that it signed may be rejected; " : "")
+            return (isExpired ? "certificates that it signed may be rejected; " : "")
                     + "add a new CA to the file, then replace the certificates that the"
                     + " old one signed";
         }
-        return isOver ? "it is rejected until it is renewed" : "renew it";
+        return isExpired ? "it is rejected until it is renewed" : "renew it";
     }
 
     private static String left(Duration left) {

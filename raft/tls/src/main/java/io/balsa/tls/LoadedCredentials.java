@@ -34,8 +34,8 @@ import javax.net.ssl.X509TrustManager;
 /// @param peer the certificate as other members see it; null unless these are a peer's files
 record LoadedCredentials(
         SSLContext context,
-        List<CertificateValidity> shown,
-        List<CertificateValidity> believed,
+        List<CertificateValidity> presented,
+        List<CertificateValidity> trusted,
         @Nullable PeerCertificate peer) {
     private static final byte[] PROBE = "does the key fit?".getBytes(US_ASCII);
 
@@ -47,22 +47,22 @@ record LoadedCredentials(
             chain = certificates(files, Part.CERTIFICATE);
             checkPeriod(files, chain, now);
             var key = key(files);
-            checkFit(files, chain.get(0).getPublicKey(), key);
+            checkKeyMatches(files, chain.get(0).getPublicKey(), key);
             keys = new KeyManager[] {new PresentedCertificate(chain, key)};
         }
         var authorities = List.<X509Certificate>of();
-        TrustManager[] believed = null;
+        TrustManager[] trusted = null;
         if (files.has(Part.AUTHORITIES)) {
             authorities = certificates(files, Part.AUTHORITIES);
-            believed = believing(authorities);
+            trusted = trustManagers(authorities);
         }
         var peer =
-                files.isPeer() && keys != null && believed != null
-                        ? PeerCertificate.checked(files, chain, (X509TrustManager) believed[0])
+                files.isPeer() && keys != null && trusted != null
+                        ? PeerCertificate.checked(files, chain, (X509TrustManager) trusted[0])
                         : null;
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(keys, believed, null);
+            context.init(keys, trusted, null);
             return new LoadedCredentials(
                     context,
                     CertificateValidity.of(files, Part.CERTIFICATE, chain),
@@ -152,9 +152,9 @@ record LoadedCredentials(
     }
 
     /// Checks with a test signature that the key belongs to the certificate.
-    private static void checkFit(TlsFileContents files, PublicKey shown, PrivateKey key)
+    private static void checkKeyMatches(TlsFileContents files, PublicKey presented, PrivateKey key)
             throws TlsException {
-        if (!shown.getAlgorithm().equals(key.getAlgorithm()) || !fits(shown, key)) {
+        if (!presented.getAlgorithm().equals(key.getAlgorithm()) || !matches(presented, key)) {
             throw new TlsException(
                     Part.KEY,
                     ("the key in %s does not match the certificate in %s: use the key"
@@ -164,14 +164,14 @@ record LoadedCredentials(
         }
     }
 
-    private static boolean fits(PublicKey shown, PrivateKey key) {
+    private static boolean matches(PublicKey presented, PrivateKey key) {
         var algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
         try {
             var signature = Signature.getInstance(algorithm);
             signature.initSign(key);
             signature.update(PROBE);
             var signed = signature.sign();
-            signature.initVerify(shown);
+            signature.initVerify(presented);
             signature.update(PROBE);
             return signature.verify(signed);
         } catch (SignatureException | InvalidKeyException different) {
@@ -181,7 +181,7 @@ record LoadedCredentials(
         }
     }
 
-    private static TrustManager[] believing(List<X509Certificate> authorities) {
+    private static TrustManager[] trustManagers(List<X509Certificate> authorities) {
         try {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

@@ -41,7 +41,7 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
             if (usages != null
                     && !usages.contains(ANY_USAGE)
                     && !usages.containsAll(List.of(SERVER_AUTH, CLIENT_AUTH))) {
-                throw refused(
+                throw rejected(
                         files,
                         "a member is both server and client, so issue a certificate with"
                                 + " extendedKeyUsage=serverAuth,clientAuth",
@@ -50,7 +50,7 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
             verify(chain, trust);
             return new PeerCertificate(chain, trust, hosts(chain.get(0)));
         } catch (CertificateException invalid) {
-            throw refused(
+            throw rejected(
                     files,
                     ("it does not verify against %s (%s). Use a certificate from a CA"
                                     + " in that file, or first add its CA to that file on all members")
@@ -106,7 +106,7 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
         return cause == null ? String.valueOf(failure.getMessage()) : reason(cause);
     }
 
-    private static TlsException refused(
+    private static TlsException rejected(
             TlsFileContents files, String why, @Nullable Exception cause) {
         return new TlsException(
                 Part.CERTIFICATE,

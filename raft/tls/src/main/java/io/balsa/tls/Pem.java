@@ -55,8 +55,8 @@ final class Pem {
     private static byte[] decoded(String lines) throws InvalidKeySpecException {
         try {
             return Base64.getMimeDecoder().decode(lines);
-        } catch (IllegalArgumentException damaged) {
-            throw new InvalidKeySpecException(damaged);
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidKeySpecException(invalid);
         }
     }
 }

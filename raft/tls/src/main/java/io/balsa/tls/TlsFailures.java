@@ -35,7 +35,7 @@ public final class TlsFailures {
                 found = broken;
             }
         }
-        return Optional.ofNullable(found).map(broken -> words("" + broken.getMessage()));
+        return Optional.ofNullable(found).map(broken -> message("" + broken.getMessage()));
     }
 
     /// Whether the TLS handshake failed, in which case the other side has received no application
@@ -52,7 +52,7 @@ public final class TlsFailures {
         return false;
     }
 
-    private static String words(String message) {
+    private static String message(String message) {
         if (message.contains("Empty client certificate chain")
                 || message.contains("Empty server certificate chain")) {
             return "it presented no certificate";
@@ -66,10 +66,10 @@ public final class TlsFailures {
                     .formatted(message);
         }
         var alert = ALERT.matcher(message);
-        return alert.find() ? heard(alert.group(1)) : "TLS failed: " + message;
+        return alert.find() ? explainAlert(alert.group(1)) : "TLS failed: " + message;
     }
 
-    private static String heard(String alert) {
+    private static String explainAlert(String alert) {
         return switch (alert) {
             case "certificate_required" ->
                     "it requires a client certificate, and none was presented";

@@ -100,14 +100,14 @@ class CredentialsTest {
     void usesNewFilesOnceTheyStayTheSame() throws Exception {
         try (var credentials = unwatched()) {
             var first = credentials.context();
-            credentials.look();
+            credentials.poll();
             assertThat(credentials.context()).isSameAs(first);
 
             authority.issue("member", Duration.ofHours(5)).write(folder, "member");
-            credentials.look();
+            credentials.poll();
             assertThat(credentials.context()).isSameAs(first);
 
-            credentials.look();
+            credentials.poll();
             var second = credentials.context();
             assertThat(second).isNotSameAs(first);
             assertThat(credentials.expiry())
@@ -115,7 +115,7 @@ class CredentialsTest {
                             assertThat(expiry)
                                     .isAfter(Clock.systemUTC().instant().plusSeconds(4 * 3600)));
 
-            credentials.look();
+            credentials.poll();
             assertThat(credentials.context()).isSameAs(second);
         }
     }
@@ -126,22 +126,22 @@ class CredentialsTest {
             var first = credentials.context();
 
             Files.writeString(folder.resolve("member.pem"), "hello");
-            look(credentials);
+            poll(credentials);
             assertThat(credentials.context()).isSameAs(first);
 
             Files.delete(folder.resolve("member.pem"));
-            look(credentials);
+            poll(credentials);
             assertThat(credentials.context()).isSameAs(first);
 
             authority.issue("member").write(folder, "member");
-            look(credentials);
+            poll(credentials);
             assertThat(credentials.context()).isNotSameAs(first);
         }
     }
 
-    private static void look(Credentials credentials) {
+    private static void poll(Credentials credentials) {
         for (var i = 0; i < 3; i++) {
-            credentials.look();
+            credentials.poll();
         }
     }
 

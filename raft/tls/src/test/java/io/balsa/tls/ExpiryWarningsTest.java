@@ -28,14 +28,14 @@ class ExpiryWarningsTest {
     @Test
     void warnsThirtySevenAndOneDaysAheadAndOnceItIsOver() throws Exception {
         try (var credentials = with(Duration.ofDays(120))) {
-            look(credentials, 89);
+            poll(credentials, 89);
             assertThat(ofMember()).isEmpty();
 
             for (var day : List.of(91, 92, 112, 114, 115, 118, 119)) {
-                look(credentials, day);
+                poll(credentials, day);
             }
-            look(credentials, 121);
-            look(credentials, 122);
+            poll(credentials, 121);
+            poll(credentials, 122);
 
             var member = folder.resolve("member.pem").toString();
             assertThat(ofMember())
@@ -55,8 +55,8 @@ class ExpiryWarningsTest {
     @Test
     void warnsAtTheStartOfWhatIsNearAlreadyAndNotTwice() throws Exception {
         try (var credentials = with(Duration.ofHours(1))) {
-            credentials.look();
-            credentials.look();
+            credentials.poll();
+            credentials.poll();
 
             assertThat(ofMember())
                     .singleElement()
@@ -68,7 +68,7 @@ class ExpiryWarningsTest {
     @Test
     void doesNotWarnOfACertificateForADayFromItsFirstMoment() throws Exception {
         try (var credentials = with(Duration.ofHours(30))) {
-            credentials.look();
+            credentials.poll();
 
             assertThat(lines.all()).isEmpty();
         }
@@ -78,9 +78,9 @@ class ExpiryWarningsTest {
     void warnsOfAnAuthorityThatOthersWillNotBelieveMuchLonger() throws Exception {
         try (var credentials = with(Duration.ofDays(300))) {
             now = credentials.authorityExpiry().orElseThrow().minus(Duration.ofHours(3));
-            credentials.look();
+            credentials.poll();
             now = now.plus(Duration.ofHours(4));
-            credentials.look();
+            credentials.poll();
 
             var trusted = folder.resolve("ca.pem").toString();
             assertThat(lines.all())
@@ -96,19 +96,19 @@ class ExpiryWarningsTest {
     @Test
     void isQuietAboutANewCertificate() throws Exception {
         try (var credentials = with(Duration.ofHours(1))) {
-            credentials.look();
+            credentials.poll();
             issue(Duration.ofDays(365));
-            credentials.look();
-            credentials.look();
-            credentials.look();
+            credentials.poll();
+            credentials.poll();
+            credentials.poll();
 
             assertThat(ofMember()).hasSize(1);
         }
     }
 
-    private void look(Credentials credentials, int day) {
+    private void poll(Credentials credentials, int day) {
         now = start.plus(Duration.ofDays(day)).plus(Duration.ofMinutes(30));
-        credentials.look();
+        credentials.poll();
     }
 
     private List<String> ofMember() {

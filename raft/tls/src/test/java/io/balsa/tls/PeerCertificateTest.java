@@ -112,8 +112,8 @@ class PeerCertificateTest {
 
     private static boolean reloads(Credentials credentials) {
         var before = credentials.context();
-        credentials.look();
-        credentials.look();
+        credentials.poll();
+        credentials.poll();
         return !credentials.context().equals(before);
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 public final class Main implements Callable<Integer> {
     /// The default peer port is the client port plus this offset.
-    private static final int RAFT_PORT_DISTANCE = 1_000;
+    private static final int RAFT_PORT_OFFSET = 1_000;
 
     @Option(names = "--id", required = true, description = "Member id, unique and never reused.")
     private long id;
@@ -49,7 +49,7 @@ public final class Main implements Callable<Integer> {
 
     @Option(
             names = "--data-dir",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description = "Data directory (default: matching-<id>).")
     private @Nullable Path data;
 
@@ -80,7 +80,7 @@ public final class Main implements Callable<Integer> {
         var http = PeerAddress.parse(httpAddress);
         var raft =
                 raftAddress == null
-                        ? new PeerAddress(http.host(), http.port() + RAFT_PORT_DISTANCE)
+                        ? new PeerAddress(http.host(), http.port() + RAFT_PORT_OFFSET)
                         : PeerAddress.parse(raftAddress);
         return new MatchingEngine.Settings(
                 MemberId.of(id),

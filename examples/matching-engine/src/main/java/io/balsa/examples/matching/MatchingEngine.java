@@ -39,7 +39,7 @@ public final class MatchingEngine implements AutoCloseable {
             boolean isChecked) {}
 
     /// How long a leader that shuts down waits for the leadership transfer.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final RaftMember<Outcome> member;
     private final HttpPort port;
@@ -68,7 +68,7 @@ public final class MatchingEngine implements AutoCloseable {
                                         SnapshotPolicy.everyEntries(settings.snapshotEntries())));
         var member = (settings.isChecked() ? builder.checked() : builder).start();
         try {
-            var api = new Api(new Behind(member.node(), exchange, settings.raft()));
+            var api = new Api(new RunningEngine(member.node(), exchange, settings.raft()));
             return new MatchingEngine(member, HttpPort.open(settings.http(), api), exchange);
         } catch (IOException | RuntimeException failure) {
             member.close();
@@ -77,7 +77,7 @@ public final class MatchingEngine implements AutoCloseable {
     }
 
     /// The member as the HTTP port uses it.
-    private record Behind(RaftNode<Outcome> node, Exchange exchange, PeerAddress raftAddress)
+    private record RunningEngine(RaftNode<Outcome> node, Exchange exchange, PeerAddress raftAddress)
             implements Engine {}
 
     /// The address for clients.
@@ -98,7 +98,7 @@ public final class MatchingEngine implements AutoCloseable {
     @Override
     public void close() {
         port.close();
-        var _ = member.node().shutdown(PATIENCE).handle((_, _) -> true).join();
+        var _ = member.node().shutdown(TIMEOUT).handle((_, _) -> true).join();
         member.close();
     }
 }

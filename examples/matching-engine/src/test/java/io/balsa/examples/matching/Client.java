@@ -16,7 +16,7 @@ import java.time.Duration;
 /// An HTTP client of one member. Bodies are written with single quotes in place of double quotes.
 final class Client implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -46,7 +46,7 @@ final class Client implements AutoCloseable {
     private static HttpRequest.Builder request(InetSocketAddress member, String path) {
         return HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:%d%s".formatted(member.getPort(), path)))
-                .timeout(PATIENCE);
+                .timeout(TIMEOUT);
     }
 
     @Override

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /// Members of an exchange in this process, with real sockets and real disks.
 final class Cluster implements AutoCloseable {
     private static final int SNAPSHOT_ENTRIES = 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path folder;
     private final SortedMap<MemberId, PeerAddress> addresses;
@@ -139,7 +139,7 @@ final class Cluster implements AutoCloseable {
     /// The state of a member, including everything that was answered before.
     ExchangeState state(int id) throws Exception {
         var member = member(id);
-        member.node().await().leader(PATIENCE).get();
+        member.node().await().leader(TIMEOUT).get();
         return member.node().read(Consistency.LINEARIZABLE, member.exchange()::state).get();
     }
 

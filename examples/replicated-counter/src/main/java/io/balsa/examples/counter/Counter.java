@@ -29,8 +29,8 @@ public final class Counter implements StateMachine<Long> {
 
     @Override
     public StateView view() {
-        var frozen = value;
-        return out -> new DataOutputStream(out).writeLong(frozen);
+        var copy = value;
+        return out -> new DataOutputStream(out).writeLong(copy);
     }
 
     @Override

@@ -29,12 +29,12 @@ public final class Main {
         try (member;
                 var input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             for (var line = input.readLine(); line != null; line = input.readLine()) {
-                System.out.println(answer(member.node(), counter, line.strip()));
+                System.out.println(execute(member.node(), counter, line.strip()));
             }
         }
     }
 
-    private static String answer(RaftNode<Long> node, Counter counter, String line) {
+    private static String execute(RaftNode<Long> node, Counter counter, String line) {
         try {
             var value =
                     line.isEmpty()

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /// The code of docs/embed/guide.md for operating a group.
 final class Operations {
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final long LAG_ENTRIES_MAX = 100;
 
@@ -31,14 +31,14 @@ final class Operations {
         var self = node.state().member();
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(self, address)));
         node.membership().bootstrap(alone).join();
-        node.await().leader(PATIENCE).join();
+        node.await().leader(TIMEOUT).join();
     }
 
     /// Adds a voter as soon as it has caught up.
     static void add(RaftNode<?> leader, MemberId id, String address) {
         var membership = leader.membership();
         membership.addLearner(id, address, false).join();
-        membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, PATIENCE, _ -> {}).join();
+        membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT, _ -> {}).join();
         membership.change(new Promote(new TreeSet<>(Set.of(id)))).join();
     }
 
@@ -73,8 +73,8 @@ final class Operations {
 
     /// Waits until this member has applied the entry at `index`, and two other members follow it.
     static void awaitTwoFollowers(RaftNode<?> node, long index) {
-        node.await().applied(index, PATIENCE).join();
-        node.await().until("two followers that keep up", Operations::hasFollowers, PATIENCE).join();
+        node.await().applied(index, TIMEOUT).join();
+        node.await().until("two followers that keep up", Operations::hasFollowers, TIMEOUT).join();
     }
 
     /// Snapshots that leave most of the bandwidth to other traffic.

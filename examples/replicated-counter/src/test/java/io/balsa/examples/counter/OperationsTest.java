@@ -66,14 +66,14 @@ class OperationsTest {
 
         Operations.replace(node(1), MemberId.of(3), MemberId.of(4), address(4));
         var voters = new TreeSet<>(List.of(MemberId.of(1), MemberId.of(2), MemberId.of(4)));
-        node(4).await().voters(voters, Operations.PATIENCE).join();
+        node(4).await().voters(voters, Operations.TIMEOUT).join();
 
         node(1).membership().transferLeadership(MemberId.of(4)).join();
-        node(4).await().role(Role.Leader.class, Operations.PATIENCE).join();
+        node(4).await().role(Role.Leader.class, Operations.TIMEOUT).join();
         assertThat(node(4).propose(Counter.add(1)).join().result()).isEqualTo(13);
         assertThat(Operations.isFresh(node(4), counter(4))).isTrue();
 
-        node(1).await().leader(MemberId.of(4), Operations.PATIENCE).join();
+        node(1).await().leader(MemberId.of(4), Operations.TIMEOUT).join();
         Operations.remove(node(1), MemberId.of(2));
         assertThat(node(4).state().effective().membership().isVoter(MemberId.of(2))).isFalse();
         assertThat(Operations.leaseReads().hasLease()).isTrue();

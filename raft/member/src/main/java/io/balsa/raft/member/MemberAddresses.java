@@ -25,12 +25,12 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
     /// @throws IllegalArgumentException if `text` is invalid, or lists a member twice
     public static MemberAddresses parse(String text) {
         var addresses = new TreeMap<MemberId, PeerAddress>();
-        for (var pair : text.split(",", -1)) {
-            var parts = pair.strip().split("=", 2);
+        for (var entry : text.split(",", -1)) {
+            var parts = entry.strip().split("=", 2);
             if (parts.length != 2) {
                 throw new IllegalArgumentException(
                         ("invalid member \"%s\": expected id=host:port, as in" + " 1=10.0.0.1:7001")
-                                .formatted(pair));
+                                .formatted(entry));
             }
             if (addresses.put(id(parts[0]), PeerAddress.parse(parts[1])) != null) {
                 throw new IllegalArgumentException("member %s is listed twice".formatted(parts[0]));

@@ -23,7 +23,7 @@ import java.time.Duration;
 ///
 /// @param <R> what applying a command results in
 public final class RaftMember<R> implements AutoCloseable {
-    private static final Duration HANDOVER_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
     private final RaftNode<R> node;
     private final OpenResources parts;
@@ -67,7 +67,7 @@ public final class RaftMember<R> implements AutoCloseable {
                 .addShutdownHook(
                         new Thread(
                                 () -> {
-                                    node.shutdown(HANDOVER_PATIENCE).handle((_, _) -> true).join();
+                                    node.shutdown(TRANSFER_TIMEOUT).handle((_, _) -> true).join();
                                     parts.close();
                                 },
                                 "member-end"));

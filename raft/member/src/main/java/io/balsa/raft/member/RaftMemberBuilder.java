@@ -64,7 +64,7 @@ public final class RaftMemberBuilder<R> {
     private MemberAddresses initialMembers = MemberAddresses.NONE;
     private MemberAddresses contacts = MemberAddresses.NONE;
     private @Nullable PeerAddress listen;
-    private @Nullable Path folder;
+    private @Nullable Path dataDirectory;
     private @Nullable LogStore log;
     private @Nullable SnapshotStore snapshots;
     private @Nullable Transport transport;
@@ -137,8 +137,8 @@ public final class RaftMemberBuilder<R> {
     /// The data directory for the log, the ballot and the snapshots. Created if necessary; rejected
     /// if it belongs to another member or group. Corrupt files are quarantined if there are other
     /// members to restore the data from.
-    public RaftMemberBuilder<R> dataDirectory(Path folder) {
-        this.folder = folder;
+    public RaftMemberBuilder<R> dataDirectory(Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
         return this;
     }
 
@@ -287,7 +287,7 @@ public final class RaftMemberBuilder<R> {
             return new Stores(
                     parts.add(log), snapshots == null ? null : parts.add(snapshots), null);
         }
-        var path = require(folder, "a data directory (dataDirectory) or a log");
+        var path = require(dataDirectory, "a data directory (dataDirectory) or a log");
         var directory = parts.add(DataDirectory.open(path, cluster.id(), self, group.value()));
         var claim = parts.add(directory.claim());
         if (snapshots != null) {
@@ -337,8 +337,8 @@ public final class RaftMemberBuilder<R> {
 
     /// The address to listen on, with `port` if that is already known.
     private PeerAddress address(MemberId self, @Nullable Integer port) {
-        var told = listen != null ? listen : initialMembers.addresses().get(self);
-        var address = require(told, "an address: its own in initialMembers, or listen");
+        var configured = listen != null ? listen : initialMembers.addresses().get(self);
+        var address = require(configured, "an address: its own in initialMembers, or listen");
         return port == null ? address : new PeerAddress(address.host(), port);
     }
 

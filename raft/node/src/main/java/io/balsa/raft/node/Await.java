@@ -42,94 +42,97 @@ public final class Await {
     }
 
     /// Waits until any leader is known.
-    public CompletableFuture<RaftState> leader(Duration within) {
-        return until("a leader", state -> state.leader() != null, within);
+    public CompletableFuture<RaftState> leader(Duration timeout) {
+        return until("a leader", state -> state.leader() != null, timeout);
     }
 
     /// Waits until `leader` is known to be the leader.
-    public CompletableFuture<RaftState> leader(MemberId leader, Duration within) {
+    public CompletableFuture<RaftState> leader(MemberId leader, Duration timeout) {
         return until(
                 "member " + leader + " to become leader",
                 state -> leader.equals(state.leader()),
-                within);
+                timeout);
     }
 
     /// Waits until this member has this role. Use [Role.Leader] to wait for leadership.
-    public CompletableFuture<RaftState> role(Class<? extends Role> role, Duration within) {
+    public CompletableFuture<RaftState> role(Class<? extends Role> role, Duration timeout) {
         return until(
-                "the role " + role.getSimpleName(), state -> role.isInstance(state.role()), within);
+                "the role " + role.getSimpleName(),
+                state -> role.isInstance(state.role()),
+                timeout);
     }
 
     /// Waits until the log has an entry at `index`, committed or not.
-    public CompletableFuture<RaftState> log(long index, Duration within) {
+    public CompletableFuture<RaftState> log(long index, Duration timeout) {
         return until(
                 "entry " + index + " in the log",
                 state -> state.lastEntry().index() >= index,
-                within);
+                timeout);
     }
 
     /// Waits until everything up to `index` is known to be committed.
-    public CompletableFuture<RaftState> committed(long index, Duration within) {
-        return until("the commit of entry " + index, state -> state.commitIndex() >= index, within);
+    public CompletableFuture<RaftState> committed(long index, Duration timeout) {
+        return until(
+                "the commit of entry " + index, state -> state.commitIndex() >= index, timeout);
     }
 
     /// Waits until the state machine has applied everything up to `index`.
-    public CompletableFuture<RaftState> applied(long index, Duration within) {
+    public CompletableFuture<RaftState> applied(long index, Duration timeout) {
         return until(
                 "entry " + index + " to be applied",
                 state -> state.appliedIndex() >= index,
-                within);
+                timeout);
     }
 
     /// Waits until this is the last membership in the log, and committed.
-    public CompletableFuture<RaftState> membership(Membership membership, Duration within) {
+    public CompletableFuture<RaftState> membership(Membership membership, Duration timeout) {
         return until(
                 "the membership " + membership + " to be committed",
                 state ->
                         membership.equals(state.membership())
                                 && state.committed().equals(state.effective()),
-                within);
+                timeout);
     }
 
     /// Waits until the last membership in the log is committed, is not joint, and has these voters.
-    public CompletableFuture<RaftState> voters(SortedSet<MemberId> voters, Duration within) {
+    public CompletableFuture<RaftState> voters(SortedSet<MemberId> voters, Duration timeout) {
         return until(
                 "the voters " + voters,
                 state ->
                         state.committed().equals(state.effective())
                                 && !state.membership().isJoint()
                                 && state.membership().voters().equals(voters),
-                within);
+                timeout);
     }
 
     /// Waits until the newest snapshot on disk contains everything up to `index`.
-    public CompletableFuture<RaftState> snapshot(long index, Duration within) {
+    public CompletableFuture<RaftState> snapshot(long index, Duration timeout) {
         return until(
                 "a snapshot up to entry " + index,
                 state -> state.log().snapshot().index() >= index,
-                within);
+                timeout);
     }
 
     /// Waits until everything up to `index` is purged from the log.
-    public CompletableFuture<RaftState> purged(long index, Duration within) {
+    public CompletableFuture<RaftState> purged(long index, Duration timeout) {
         return until(
                 "entry " + index + " to be purged",
                 state -> state.log().purged().index() >= index,
-                within);
+                timeout);
     }
 
     /// Waits until the state machine has applied everything that the group had committed at the
     /// time of the call. After a restart, local reads are then at least as recent as before it.
-    public CompletableFuture<RaftState> recovered(Duration within) {
+    public CompletableFuture<RaftState> recovered(Duration timeout) {
         return new ReadBarrier(
                         this,
                         runningMember.setup(),
-                        patience ->
+                        timeoutNanos ->
                                 requests.read(
                                         Consistency.LINEARIZABLE,
                                         runningMember::state,
-                                        RequestOptions.DEFAULT.withTimeout(patience)))
-                .begin(within);
+                                        RequestOptions.DEFAULT.withTimeout(timeoutNanos)))
+                .begin(timeout);
     }
 
     /// Waits until `condition` is true.
@@ -137,16 +140,16 @@ public final class Await {
     /// @param what describes the condition, for the error message
     /// @param condition runs on the member's event loop, so it must be fast
     public CompletableFuture<RaftState> until(
-            String what, Predicate<RaftState> condition, Duration within) {
-        var patience = Nanos.of(within);
-        var answer = new CompletableFuture<RaftState>();
+            String what, Predicate<RaftState> condition, Duration timeout) {
+        var timeoutNanos = Nanos.of(timeout);
+        var future = new CompletableFuture<RaftState>();
         var limit = waiting.add(1, 0);
         if (limit != null) {
-            answer.completeExceptionally(limit.exceeded());
-            return answer;
+            future.completeExceptionally(limit.exceeded());
+            return future;
         }
-        var _ = answer.whenComplete((_, _) -> waiting.remove(1, 0));
-        runningMember.awaitState(what, condition, patience, answer);
-        return answer;
+        var _ = future.whenComplete((_, _) -> waiting.remove(1, 0));
+        runningMember.awaitState(what, condition, timeoutNanos, future);
+        return future;
     }
 }

@@ -37,7 +37,7 @@ import java.util.function.LongFunction;
 /// and [#vouchForThisMember] act on the local member and need no leader.
 public final class GroupMembership {
     /// The wait ends when the write completes or the member stops.
-    private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
+    private static final Duration NO_TIMEOUT = Duration.ofSeconds(Long.MAX_VALUE);
 
     private final RunningMember<?> runningMember;
     private final Await await;
@@ -64,7 +64,7 @@ public final class GroupMembership {
                 await.until(
                         "the initial membership to be durable",
                         state -> state.log().durableIndex() > 0,
-                        FOR_EVER));
+                        NO_TIMEOUT));
     }
 
     /// Changes the membership unconditionally. See [#change(MembershipChange, EntryId)].
@@ -94,15 +94,15 @@ public final class GroupMembership {
     }
 
     private CompletableFuture<MembershipEntry> request(GroupChange what, boolean isForwarded) {
-        var answer = new CompletableFuture<MembershipEntry>();
+        var future = new CompletableFuture<MembershipEntry>();
         var limit =
                 runningMember
                         .inbox()
-                        .offer(new Inbox.Item.ChangeGroup<>(what, isForwarded, answer));
+                        .offer(new Inbox.Item.ChangeGroup<>(what, isForwarded, future));
         if (limit != null) {
-            answer.completeExceptionally(limit.exceeded());
+            future.completeExceptionally(limit.exceeded());
         }
-        return answer;
+        return future;
     }
 
     /// Adds a learner: a member that receives the log but does not vote. Wait for it to catch up
@@ -146,26 +146,26 @@ public final class GroupMembership {
     public CompletableFuture<RaftState> awaitCaughtUp(
             MemberId member,
             long lagEntriesMax,
-            Duration within,
+            Duration timeout,
             Consumer<CatchUpProgress> onProgress) {
         var wait = new CatchUpWait(member, lagEntriesMax, onProgress);
         var state = runningMember.state();
         return state.role() instanceof Role.Leader || state.leader() == null
-                ? await.until(wait.toString(), wait::isOver, within)
-                : askLeader(new GroupChange.CatchUp(member, lagEntriesMax), wait, within);
+                ? await.until(wait.toString(), wait::isFinished, timeout)
+                : awaitViaLeader(new GroupChange.CatchUp(member, lagEntriesMax), wait, timeout);
     }
 
-    private CompletableFuture<RaftState> askLeader(
-            GroupChange.CatchUp what, CatchUpWait wait, Duration within) {
-        var answer = request(what, true);
+    private CompletableFuture<RaftState> awaitViaLeader(
+            GroupChange.CatchUp what, CatchUpWait wait, Duration timeout) {
+        var future = request(what, true);
         var _ =
-                await.until(wait.toString(), _ -> answer.isDone(), within)
+                await.until(wait.toString(), _ -> future.isDone(), timeout)
                         .whenComplete((_, late) -> {
                             if (late != null) {
-                                answer.completeExceptionally(late);
+                                future.completeExceptionally(late);
                             }
                         });
-        return answer.thenApply(_ -> runningMember.state());
+        return future.thenApply(_ -> runningMember.state());
     }
 
     /// Transfers leadership to the voter `to` (Raft thesis §3.10). Completes when the leader has
@@ -191,16 +191,16 @@ public final class GroupMembership {
 
     /// Propagates a failure without wrapping it in a `CompletionException`.
     private static CompletableFuture<Void> done(CompletableFuture<MembershipEntry> change) {
-        var answer = new CompletableFuture<Void>();
+        var future = new CompletableFuture<Void>();
         var _ =
                 change.whenComplete((_, failure) -> {
                     if (failure == null) {
-                        answer.complete(null);
+                        future.complete(null);
                     } else {
-                        answer.completeExceptionally(failure);
+                        future.completeExceptionally(failure);
                     }
                 });
-        return answer;
+        return future;
     }
 
     /// Allows `member`, which lost entries that it had acknowledged, to rejoin once with the data
@@ -225,12 +225,12 @@ public final class GroupMembership {
     }
 
     private CompletableFuture<Void> decideTrust(LongFunction<Event> event) {
-        var answer = new CompletableFuture<Void>();
-        var limit = runningMember.inbox().offer(new Inbox.Item.TrustDecision<>(event, answer));
+        var future = new CompletableFuture<Void>();
+        var limit = runningMember.inbox().offer(new Inbox.Item.TrustDecision<>(event, future));
         if (limit != null) {
-            answer.completeExceptionally(limit.exceeded());
+            future.completeExceptionally(limit.exceeded());
         }
-        return answer;
+        return future;
     }
 
     /// The progress of a follower that is catching up with its leader.

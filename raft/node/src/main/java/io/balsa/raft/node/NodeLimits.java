@@ -76,7 +76,7 @@ public record NodeLimits(
     }
 
     /// Returns a copy with a different default request timeout.
-    public NodeLimits withRequestTimeout(Duration patience) {
+    public NodeLimits withRequestTimeout(Duration timeout) {
         return new NodeLimits(
                 commandBytesMax,
                 inboxRequestsMax,
@@ -86,6 +86,6 @@ public record NodeLimits(
                 readsMax,
                 entryCacheBytesMax,
                 unappliedBytesMax,
-                Nanos.of(patience));
+                Nanos.of(timeout));
     }
 }

@@ -52,14 +52,16 @@ public sealed interface PeerMessage {
         }
 
         /// Wraps a message that has no entries. Throws if it refers to any.
-        public static Protocol alone(Message message) {
-            var alone = new Protocol(message, List.of());
-            check(alone.isWhole(), "a message that refers to entries is sent with them");
-            return alone;
+        public static Protocol withoutEntries(Message message) {
+            var wrapped = new Protocol(message, List.of());
+            check(
+                    wrapped.hasMatchingEntries(),
+                    "a message that refers to entries is sent with them");
+            return wrapped;
         }
 
         /// Whether the entries match the range in the message. Checks only the first and the last.
-        public boolean isWhole() {
+        public boolean hasMatchingEntries() {
             if (!(message instanceof Message.AppendEntries append)) {
                 return entries.isEmpty();
             }
@@ -206,7 +208,7 @@ public sealed interface PeerMessage {
             return (int) sum.getValue();
         }
 
-        public boolean isSound() {
+        public boolean isIntact() {
             return checksum == checksum(content);
         }
     }

@@ -94,21 +94,21 @@ public final class RaftNode<R> implements AutoCloseable {
 
     /// Reads the state machine. The query runs on the apply thread, so it sees the state between
     /// two commands, and must be fast.
-    public <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> question) {
-        return read(consistency, question, RequestOptions.DEFAULT);
+    public <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> query) {
+        return read(consistency, query, RequestOptions.DEFAULT);
     }
 
     /// Reads the state machine like [#read(Consistency, Supplier)], with options. The term in the
     /// options has no effect.
     public <T> CompletableFuture<T> read(
-            Consistency consistency, Supplier<T> question, RequestOptions options) {
-        return requests.read(consistency, question, options);
+            Consistency consistency, Supplier<T> query, RequestOptions options) {
+        return requests.read(consistency, query, options);
     }
 
     /// Reads this member's state machine without contacting the leader, and reports how stale the
     /// result may be.
-    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> question) {
-        return requests.readLocal(question);
+    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> query) {
+        return requests.readLocal(query);
     }
 
     // ---- State ----
@@ -211,27 +211,27 @@ public final class RaftNode<R> implements AutoCloseable {
     /// already in progress. Completes when the member has stopped.
     ///
     /// @param timeout how long to wait for the transfer before stopping anyway
-    public CompletableFuture<Void> shutdown(Duration patience) {
-        var handedOver =
+    public CompletableFuture<Void> shutdown(Duration timeout) {
+        var steppedDown =
                 await.until(
                         "this member to step down",
                         state -> !(state.role() instanceof Role.Leader),
-                        patience);
+                        timeout);
         var _ =
                 membership
                         .transferLeadershipIfLeader()
-                        .whenComplete((_, refusal) -> {
-                            if (refusal != null && !isUnderWay(refusal)) {
-                                handedOver.completeExceptionally(refusal);
+                        .whenComplete((_, rejection) -> {
+                            if (rejection != null && !isTransferInProgress(rejection)) {
+                                steppedDown.completeExceptionally(rejection);
                             }
                         });
-        var _ = handedOver.whenComplete((_, _) -> close());
+        var _ = steppedDown.whenComplete((_, _) -> close());
         return termination();
     }
 
-    private static boolean isUnderWay(Throwable refusal) {
-        return refusal instanceof RaftException.ChangeRejected refused
-                && refused.reason() instanceof ChangeRejection.Transferring;
+    private static boolean isTransferInProgress(Throwable rejection) {
+        return rejection instanceof RaftException.ChangeRejected rejected
+                && rejected.reason() instanceof ChangeRejection.Transferring;
     }
 
     /// Stops the member and closes its stores and its link. Pending requests fail with

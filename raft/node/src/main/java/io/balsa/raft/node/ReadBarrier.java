@@ -14,7 +14,7 @@ final class ReadBarrier {
     private final Await await;
     private final RaftSetup<?> setup;
     private final Function<Duration, CompletableFuture<RaftState>> read;
-    private final CompletableFuture<RaftState> answer = new CompletableFuture<>();
+    private final CompletableFuture<RaftState> future = new CompletableFuture<>();
 
     /// @param read runs a linearizable read of the member's state, with the given timeout
     ReadBarrier(
@@ -26,22 +26,22 @@ final class ReadBarrier {
         this.read = read;
     }
 
-    CompletableFuture<RaftState> begin(Duration within) {
-        var patience = Nanos.of(within);
-        var deadline = Nanos.after(now(), patience);
+    CompletableFuture<RaftState> begin(Duration timeout) {
+        var timeoutNanos = Nanos.of(timeout);
+        var deadline = Nanos.after(now(), timeoutNanos);
         var limit =
                 await.until(
                         "this member to apply what the group has committed",
-                        _ -> answer.isDone(),
-                        within);
+                        _ -> future.isDone(),
+                        timeout);
         var _ = limit.whenComplete((_, failure) -> failUnlessDone(failure));
         attempt(deadline);
-        return answer;
+        return future;
     }
 
     private void failUnlessDone(@Nullable Throwable failure) {
         if (failure != null) {
-            answer.completeExceptionally(failure);
+            future.completeExceptionally(failure);
         }
     }
 
@@ -56,8 +56,8 @@ final class ReadBarrier {
                         .thenCompose(_ -> read.apply(rest))
                         .whenComplete((state, failure) -> {
                             if (failure == null) {
-                                answer.complete(state);
-                            } else if (!answer.isDone()) {
+                                future.complete(state);
+                            } else if (!future.isDone()) {
                                 retry(deadline);
                             }
                         });
@@ -70,7 +70,7 @@ final class ReadBarrier {
                 await.until("the retry delay", _ -> false, pause)
                         .whenComplete((_, failure) -> {
                             if (failure.getClass() == RaftException.TimedOut.class
-                                    && !answer.isDone()) {
+                                    && !future.isDone()) {
                                 attempt(deadline);
                             }
                         });

@@ -36,8 +36,8 @@ public record RequestOptions(
 
     /// Sets the request timeout. When it expires, a command fails with
     /// [RaftException.OutcomeUnknown] and a read with [RaftException.TimedOut].
-    public RequestOptions withTimeout(Duration patience) {
-        return new RequestOptions(term, Math.max(1, Nanos.of(patience)), isUncopied, reader);
+    public RequestOptions withTimeout(Duration timeout) {
+        return new RequestOptions(term, Math.max(1, Nanos.of(timeout)), isUncopied, reader);
     }
 
     /// Uses the commands' buffers without copying them, for large commands that were encoded for

@@ -38,6 +38,6 @@ public final class RuntimeSwitches {
 
     private void set(Switches switches) {
         this.switches = switches;
-        order.give();
+        order.submit();
     }
 }

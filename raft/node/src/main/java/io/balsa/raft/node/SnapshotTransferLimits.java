@@ -71,12 +71,12 @@ public record SnapshotTransferLimits(
     }
 
     /// Returns a copy with a different chunk timeout.
-    public SnapshotTransferLimits withChunkTimeout(Duration patience) {
+    public SnapshotTransferLimits withChunkTimeout(Duration timeout) {
         return new SnapshotTransferLimits(
                 chunkBytes,
                 windowBytes,
                 bytesPerSecondMax,
-                Nanos.of(patience),
+                Nanos.of(timeout),
                 attemptsMax,
                 transfersMax);
     }

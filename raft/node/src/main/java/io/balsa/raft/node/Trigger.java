@@ -45,12 +45,12 @@ public final class Trigger {
     ///   win (Raft thesis §9.6); without it, the member enters a new term, and a leader has to
     ///   follow
     public void elect(boolean preVote) {
-        (preVote ? electionWithPreVote : election).give();
+        (preVote ? electionWithPreVote : election).submit();
     }
 
     /// Makes a leader send heartbeats now.
     public void heartbeat() {
-        heartbeat.give();
+        heartbeat.submit();
     }
 
     /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
@@ -64,6 +64,6 @@ public final class Trigger {
     /// the configured log retention.
     public void purge(long through) {
         purgeThrough.accumulateAndGet(through, Math::max);
-        purge.give();
+        purge.submit();
     }
 }

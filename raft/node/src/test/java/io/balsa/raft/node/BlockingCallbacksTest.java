@@ -108,7 +108,7 @@ class BlockingCallbacksTest {
                 RaftSetup.of(MemberId.of(1), ManualClockGroup.TIMING, null, environment, machine);
         var applier = new Applier<>(setup, RestoredState.of(setup).state(), null, _ -> {});
         var watch = new ApplyMonitor(MemberId.of(1), applier, lines);
-        watch.look(0);
+        watch.poll(0);
         var command = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, UTF_8.encode("x"));
         applier.apply(1, List.of(command));
         var lane = Thread.ofVirtual().start(applier::run);
@@ -117,7 +117,7 @@ class BlockingCallbacksTest {
         }
 
         for (var time = 0; time <= 30; time++) {
-            watch.look(time * SECOND);
+            watch.poll(time * SECOND);
         }
         assertThat(lines.take())
                 .singleElement()
@@ -127,8 +127,8 @@ class BlockingCallbacksTest {
 
         mayGoOn.complete(1);
         lane.join();
-        watch.look(100 * SECOND);
-        watch.look(200 * SECOND);
+        watch.poll(100 * SECOND);
+        watch.poll(200 * SECOND);
         assertThat(lines.take()).isEmpty();
     }
 }

@@ -30,8 +30,8 @@ public final class ManualRuntime implements NodeRuntime {
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        answer.run();
+    public void callBack(Runnable completion) {
+        completion.run();
     }
 
     /// A world on this runtime, with nobody else in it.

@@ -23,13 +23,13 @@ class PeerMessageTest {
     void sendsNoEntriesWithAMessageThatNamesNone() {
         var heartbeat = new Message.Heartbeat(1, 0, 3);
 
-        assertThat(PeerMessage.Protocol.alone(heartbeat))
+        assertThat(PeerMessage.Protocol.withoutEntries(heartbeat))
                 .isEqualTo(new PeerMessage.Protocol(heartbeat, List.of()));
     }
 
     @Test
     void sendsNoMessageWithoutTheEntriesThatItNames() {
-        assertThatThrownBy(() -> PeerMessage.Protocol.alone(ONE_ENTRY))
+        assertThatThrownBy(() -> PeerMessage.Protocol.withoutEntries(ONE_ENTRY))
                 .isInstanceOf(Check.BrokenInvariant.class)
                 .hasMessageContaining("leaves with them");
     }
@@ -39,8 +39,11 @@ class PeerMessageTest {
         var entry = Entry.blank(FIRST);
         var other = Entry.blank(new EntryId(1, 2));
 
-        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(entry)).isWhole()).isTrue();
-        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(other)).isWhole()).isFalse();
-        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(entry, other)).isWhole()).isFalse();
+        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(entry)).hasMatchingEntries())
+                .isTrue();
+        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(other)).hasMatchingEntries())
+                .isFalse();
+        assertThat(new PeerMessage.Protocol(ONE_ENTRY, List.of(entry, other)).hasMatchingEntries())
+                .isFalse();
     }
 }

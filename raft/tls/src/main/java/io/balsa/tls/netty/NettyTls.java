@@ -29,16 +29,19 @@ public final class NettyTls {
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     private final Credentials credentials;
-    private final boolean dials;
-    private final ClientAuth demand;
+    private final boolean isClient;
+    private final ClientAuth clientAuth;
     private final ApplicationProtocolConfig protocols;
     private volatile Wrapped wrapped;
 
     private NettyTls(
-            Credentials credentials, boolean dials, ClientAuth demand, List<String> protocols) {
+            Credentials credentials,
+            boolean isClient,
+            ClientAuth clientAuth,
+            List<String> protocols) {
         this.credentials = credentials;
-        this.dials = dials;
-        this.demand = demand;
+        this.isClient = isClient;
+        this.clientAuth = clientAuth;
         this.protocols =
                 protocols.isEmpty()
                         ? ApplicationProtocolConfig.DISABLED
@@ -62,8 +65,8 @@ public final class NettyTls {
     /// @param clientAuth whether clients must present a certificate
     /// @param protocols the ALPN protocols, in order of preference; empty to disable ALPN
     public static NettyTls forServer(
-            Credentials credentials, ClientAuth demand, List<String> protocols) {
-        return new NettyTls(credentials, false, demand, protocols);
+            Credentials credentials, ClientAuth clientAuth, List<String> protocols) {
+        return new NettyTls(credentials, false, clientAuth, protocols);
     }
 
     /// The context for the next connection.
@@ -91,11 +94,11 @@ public final class NettyTls {
                 source,
                 new JdkSslContext(
                         source,
-                        dials,
+                        isClient,
                         Http2SecurityUtil.CIPHERS,
                         SupportedCipherSuiteFilter.INSTANCE,
                         protocols,
-                        demand,
+                        clientAuth,
                         VERSIONS,
                         false));
     }

@@ -19,9 +19,8 @@ import java.io.UncheckedIOException;
 final class ConnectMethod {
     static final String SERVICE = "balsa.raft.v1.Transport";
 
-    static final MethodDescriptor<OutboundFrame, byte[]> DIALLING =
-            of(new Writing(), new Reading());
-    static final MethodDescriptor<byte[], OutboundFrame> DIALLED = of(new Reading(), new Writing());
+    static final MethodDescriptor<OutboundFrame, byte[]> CLIENT = of(new Writing(), new Reading());
+    static final MethodDescriptor<byte[], OutboundFrame> SERVER = of(new Reading(), new Writing());
 
     private ConnectMethod() {}
 

@@ -26,10 +26,10 @@ public final class GrpcProtocol implements TransportProtocol {
     private static final int WINDOW_BYTES = 4 << 20;
 
     /// Responses on the stream are small.
-    private static final int ANSWER_BYTES_MAX = 64 << 10;
+    private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     private static final long IDLE_SECONDS = 30;
-    private static final long GOODBYE_MILLIS_MAX = 200;
+    private static final long GRACE_MILLIS_MAX = 200;
     private static final long CLOSE_MILLIS_MAX = 1_000;
     private static final int CALLS_PER_CONNECTION_MAX = 4;
 
@@ -88,8 +88,7 @@ public final class GrpcProtocol implements TransportProtocol {
 
     private static ServerServiceDefinition service(InboundStreams inboundStreams) {
         return ServerServiceDefinition.builder(ConnectMethod.SERVICE)
-                .addMethod(
-                        ConnectMethod.DIALLED, (call, _) -> new InboundCall(call, inboundStreams))
+                .addMethod(ConnectMethod.SERVER, (call, _) -> new InboundCall(call, inboundStreams))
                 .build();
     }
 
@@ -107,7 +106,7 @@ public final class GrpcProtocol implements TransportProtocol {
         var tls = sockets.tls();
         var builder = NettyChannelBuilder.forAddress(address);
         var secured =
-                tls == null ? builder.usePlaintext() : builder.sslContext(tls.dialling().context());
+                tls == null ? builder.usePlaintext() : builder.sslContext(tls.client().context());
         return secured.proxyDetector(_ -> null)
                 .eventLoopGroup(eventLoop.group())
                 .channelType(eventLoop.socket())
@@ -117,7 +116,7 @@ public final class GrpcProtocol implements TransportProtocol {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) connectMillis)
                 .withOption(ChannelOption.TCP_NODELAY, true)
                 .flowControlWindow(WINDOW_BYTES)
-                .maxInboundMessageSize(ANSWER_BYTES_MAX)
+                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 .build();
     }
 
@@ -131,7 +130,7 @@ public final class GrpcProtocol implements TransportProtocol {
         public void close() {
             server.shutdown();
             try {
-                if (!server.awaitTermination(GOODBYE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+                if (!server.awaitTermination(GRACE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
                     server.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException _) {

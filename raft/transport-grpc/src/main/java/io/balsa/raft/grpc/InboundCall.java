@@ -54,7 +54,7 @@ final class InboundCall extends ServerCall.Listener<byte[]> implements FrameStre
     private static Status status(CloseReason closeReason) {
         return switch (closeReason) {
             case DONE -> Status.OK;
-            case SILENT -> Status.DEADLINE_EXCEEDED;
+            case HANDSHAKE_TIMEOUT -> Status.DEADLINE_EXCEEDED;
             case HANDSHAKE_REJECTED -> Status.FAILED_PRECONDITION;
             case MALFORMED -> Status.INVALID_ARGUMENT;
             case OVERSIZE, NOT_READING -> Status.RESOURCE_EXHAUSTED;

@@ -25,18 +25,18 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
     private final ManagedChannel channel;
     private final ClientCall<OutboundFrame, byte[]> call;
     private final EventLoop loop;
-    private @Nullable StreamListener answers;
+    private @Nullable StreamListener listener;
     private boolean isClosed;
 
     OutboundCall(ManagedChannel channel, EventLoop loop) {
         this.channel = channel;
-        this.call = channel.newCall(ConnectMethod.DIALLING, CallOptions.DEFAULT);
+        this.call = channel.newCall(ConnectMethod.CLIENT, CallOptions.DEFAULT);
         this.loop = loop;
     }
 
     @Override
-    public void open(StreamListener answers) {
-        this.answers = answers;
+    public void open(StreamListener listener) {
+        this.listener = listener;
         call.start(this, new Metadata());
         call.request(1);
     }
@@ -72,7 +72,7 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
     }
 
     private StreamListener owner() {
-        return requireNonNull(answers);
+        return requireNonNull(listener);
     }
 
     @Override
@@ -96,10 +96,10 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
     }
 
     private static String reason(Status status) {
-        return PrintableText.brief(sentence(status));
+        return PrintableText.brief(describe(status));
     }
 
-    private static String sentence(Status status) {
+    private static String describe(Status status) {
         var cause = status.getCause();
         var description =
                 Objects.requireNonNullElse(status.getDescription(), status.getCode().toString());

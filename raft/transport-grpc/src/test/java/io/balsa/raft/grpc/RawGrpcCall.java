@@ -31,7 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// Calls a transport with any bytes that a test wants to send.
 final class RawGrpcCall extends ClientCall.Listener<byte[]> implements AutoCloseable {
     private static final MethodDescriptor<byte[], byte[]> METHOD =
-            ConnectMethod.DIALLED.toBuilder(new Bytes(), new Bytes()).build();
+            ConnectMethod.SERVER.toBuilder(new Bytes(), new Bytes()).build();
 
     final ConcurrentLinkedQueue<byte[]> answers = new ConcurrentLinkedQueue<>();
     private final ManagedChannel channel;

@@ -8,14 +8,14 @@ import io.netty.buffer.ByteBuf;
 /// HTTP.
 final class HttpDetector implements ProtocolDetector {
     @Override
-    public Verdict judge(ByteBuf heard) {
-        var verdict = ConnectionPreface.HTTP.judgeMember(heard);
+    public Verdict detect(ByteBuf received) {
+        var verdict = ConnectionPreface.HTTP.detectMember(received);
         if (verdict != null) {
             return verdict;
         }
-        var first = heard.getByte(heard.readerIndex());
+        var first = received.getByte(received.readerIndex());
         return first >= 'A' && first <= 'Z'
                 ? new Verdict.Accepted()
-                : ConnectionPreface.HTTP.judge(heard);
+                : ConnectionPreface.HTTP.detect(received);
     }
 }

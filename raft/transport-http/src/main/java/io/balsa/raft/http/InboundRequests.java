@@ -41,8 +41,8 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
     private final int bytesMax;
     private @Nullable InboundFrame body;
     private @Nullable TrafficKind traffic;
-    private @Nullable HttpResponseStatus refusal;
-    private boolean isAnswered;
+    private @Nullable HttpResponseStatus errorStatus;
+    private boolean hasResponded;
     private boolean isLast;
     private boolean isClosed;
 
@@ -59,7 +59,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
             return;
         }
         if (part.decoderResult().isFailure()) {
-            refuse(
+            reject(
                     HttpResponseStatus.BAD_REQUEST,
                     "invalid HTTP/1.1: " + part.decoderResult().cause().getMessage());
             return;
@@ -79,18 +79,18 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         isLast = !HttpUtil.isKeepAlive(request);
         traffic = RequestPaths.traffic(request.uri());
         if (traffic == null) {
-            refuse(
+            reject(
                     HttpResponseStatus.NOT_FOUND,
                     ("a request to %s: this is the peer port, which serves only"
                                     + " /raft/vote, /raft/append and /raft/snapshot; clients use the"
                                     + " client port")
                             .formatted(request.uri()));
         } else if (!request.method().equals(HttpMethod.POST)) {
-            refuse(
+            reject(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
                     "a request with %s: use POST".formatted(request.method()));
         } else if (!isFrame(request)) {
-            refuse(
+            reject(
                     HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
                     "an unsupported content type: send " + RequestPaths.CONTENT_TYPE);
         } else {
@@ -106,7 +106,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
     private void onLength(HttpRequest request) {
         var length = HttpUtil.getContentLength(request, -1L);
         if (length < 0) {
-            refuse(
+            reject(
                     HttpResponseStatus.LENGTH_REQUIRED,
                     "a body without Content-Length: add the header");
         } else if (length > bytesMax) {
@@ -123,12 +123,12 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
 
     private void onBody(byte[] bytes) {
         body = null;
-        isAnswered = false;
+        hasResponded = false;
         if (traffic != null) {
             inbound.onRequest(bytes, traffic);
         }
-        if (!isAnswered && !isClosed) {
-            answer(HttpResponseStatus.NO_CONTENT, Unpooled.EMPTY_BUFFER);
+        if (!hasResponded && !isClosed) {
+            respond(HttpResponseStatus.NO_CONTENT, Unpooled.EMPTY_BUFFER);
         }
     }
 
@@ -136,25 +136,25 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
     /// response is that to the ping.
     @Override
     public void write(OutboundFrame frame) {
-        if (isAnswered) {
+        if (hasResponded) {
             return;
         }
         var content = channel.alloc().buffer(Math.toIntExact(frame.bytes()));
         frame.writeTo(content);
-        answer(HttpResponseStatus.OK, content);
+        respond(HttpResponseStatus.OK, content);
     }
 
-    private void answer(HttpResponseStatus status, ByteBuf content) {
-        isAnswered = true;
-        var answer = new DefaultFullHttpResponse(HTTP_1_1, status, content);
+    private void respond(HttpResponseStatus status, ByteBuf content) {
+        hasResponded = true;
+        var response = new DefaultFullHttpResponse(HTTP_1_1, status, content);
         if (content.isReadable()) {
-            answer.headers().set(HttpHeaderNames.CONTENT_TYPE, RequestPaths.CONTENT_TYPE);
-            answer.headers().set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
+            response.headers().set(HttpHeaderNames.CONTENT_TYPE, RequestPaths.CONTENT_TYPE);
+            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
         }
         if (isLast) {
-            answer.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
-        channel.writeAndFlush(answer)
+        channel.writeAndFlush(response)
                 .addListener(
                         isLast
                                 ? ChannelFutureListener.CLOSE
@@ -166,9 +166,9 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         return channel.isWritable();
     }
 
-    private void refuse(HttpResponseStatus status, String request) {
-        refusal = status;
-        inbound.refuse(CloseReason.MALFORMED, request);
+    private void reject(HttpResponseStatus status, String request) {
+        errorStatus = status;
+        inbound.reject(CloseReason.MALFORMED, request);
     }
 
     @Override
@@ -176,22 +176,22 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         isClosed = true;
         body = null;
         var content = Unpooled.copiedBuffer(why + "\n", UTF_8);
-        var status = refusal == null ? status(closeReason) : refusal;
-        var answer = new DefaultFullHttpResponse(HTTP_1_1, status, content);
-        answer.headers()
+        var status = errorStatus == null ? status(closeReason) : errorStatus;
+        var response = new DefaultFullHttpResponse(HTTP_1_1, status, content);
+        response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
                 .set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes())
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        if (HttpResponseStatus.METHOD_NOT_ALLOWED.equals(refusal)) {
-            answer.headers().set(HttpHeaderNames.ALLOW, HttpMethod.POST);
+        if (HttpResponseStatus.METHOD_NOT_ALLOWED.equals(errorStatus)) {
+            response.headers().set(HttpHeaderNames.ALLOW, HttpMethod.POST);
         }
-        GracefulClose.say(channel, answer);
+        GracefulClose.sendAndClose(channel, response);
     }
 
     private static HttpResponseStatus status(CloseReason closeReason) {
         return switch (closeReason) {
             case DONE -> HttpResponseStatus.OK;
-            case SILENT -> HttpResponseStatus.REQUEST_TIMEOUT;
+            case HANDSHAKE_TIMEOUT -> HttpResponseStatus.REQUEST_TIMEOUT;
             case HANDSHAKE_REJECTED -> HttpResponseStatus.FORBIDDEN;
             case MALFORMED -> HttpResponseStatus.BAD_REQUEST;
             case OVERSIZE -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;

@@ -37,12 +37,12 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     /// With frames of the target size, this equals gRPC's window.
     private static final int REQUESTS_MAX = 16;
 
-    private static final int ANSWER_BYTES_MAX = 64 << 10;
+    private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     private final OutboundChannel connection;
     private final String host;
     private final String path;
-    private int unanswered;
+    private int inFlight;
 
     OutboundRequests(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         this.connection = new OutboundChannel(address, sockets, this);
@@ -51,14 +51,17 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     }
 
     @Override
-    public void open(StreamListener answers) {
+    public void open(StreamListener listener) {
         connection.open(
-                answers, new HttpClientCodec(), new HttpObjectAggregator(ANSWER_BYTES_MAX), this);
+                listener,
+                new HttpClientCodec(),
+                new HttpObjectAggregator(RESPONSE_BYTES_MAX),
+                this);
     }
 
     @Override
     public boolean isReady() {
-        return unanswered < REQUESTS_MAX && connection.isReady();
+        return inFlight < REQUESTS_MAX && connection.isReady();
     }
 
     @Override
@@ -68,7 +71,7 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
 
     @Override
     public void send(OutboundFrame frame, Channel connected) {
-        unanswered++;
+        inFlight++;
         connected
                 .writeAndFlush(request(content(frame, connected)))
                 .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
@@ -90,36 +93,36 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpResponse answer) {
+    protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
         if (connection.isClosed()) {
             return;
         }
         var wasReady = isReady();
-        unanswered--;
-        if (answer.decoderResult().isFailure()) {
+        inFlight--;
+        if (response.decoderResult().isFailure()) {
             connection.end(
                     "it does not respond in HTTP/1.1; if it has raft.transport ="
                             + " \"grpc\", give all members the same raft.transport");
-        } else if (answer.status().equals(HttpResponseStatus.OK)) {
-            connection.answers().onFrame(ByteBufUtil.getBytes(answer.content()));
-        } else if (!answer.status().equals(HttpResponseStatus.NO_CONTENT)) {
-            connection.end(refusal(answer));
+        } else if (response.status().equals(HttpResponseStatus.OK)) {
+            connection.listener().onFrame(ByteBufUtil.getBytes(response.content()));
+        } else if (!response.status().equals(HttpResponseStatus.NO_CONTENT)) {
+            connection.end(errorOf(response));
         }
         if (!wasReady && isReady()) {
-            connection.answers().onReady();
+            connection.listener().onReady();
         }
     }
 
     /// A member's response says what to do. Other servers may send anything, of any length.
-    private static String refusal(FullHttpResponse answer) {
-        var words = PrintableText.brief(answer.content().toString(UTF_8));
-        return "it responded with %s: %s".formatted(answer.status(), words);
+    private static String errorOf(FullHttpResponse response) {
+        var body = PrintableText.brief(response.content().toString(UTF_8));
+        return "it responded with %s: %s".formatted(response.status(), body);
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (isReady()) {
-            connection.answers().onReady();
+            connection.listener().onReady();
         }
     }
 

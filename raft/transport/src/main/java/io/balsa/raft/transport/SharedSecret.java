@@ -122,7 +122,7 @@ public final class SharedSecret {
     /// The proofs with which the accepting member responds to `hello`, one for each of its secrets.
     ///
     /// @param nonce the accepting member's nonce
-    public List<ByteString> answer(Hello hello, ByteString nonce) {
+    public List<ByteString> respond(Hello hello, ByteString nonce) {
         return keys.stream()
                 .map(key -> ByteString.copyFrom(proof(key, Side.DIALLED, hello, nonce)))
                 .toList();
@@ -131,11 +131,11 @@ public final class SharedSecret {
     /// The proof that the dialling member, which sent `hello`, returns for `response`; null if the
     /// other side knows none of its secrets.
     @Nullable
-    public ByteString confirm(Hello hello, Hello answer) {
+    public ByteString confirm(Hello hello, Hello response) {
         for (var key : keys) {
-            var expected = proof(key, Side.DIALLED, hello, answer.getNonce());
-            if (holds(answer, expected)) {
-                return ByteString.copyFrom(proof(key, Side.DIALLING, hello, answer.getNonce()));
+            var expected = proof(key, Side.DIALLED, hello, response.getNonce());
+            if (holds(response, expected)) {
+                return ByteString.copyFrom(proof(key, Side.DIALLING, hello, response.getNonce()));
             }
         }
         return null;

@@ -41,7 +41,7 @@ public final class Api {
     record Request(String method, String path, String body, boolean wantsJson) {}
 
     /// Handles a request, blocking until the group has completed it.
-    Response answer(Request request) throws InterruptedException {
+    Response handle(Request request) throws InterruptedException {
         try {
             return switch (request.method() + " " + request.path()) {
                 case "POST /write" -> write(request);
@@ -71,14 +71,14 @@ public final class Api {
     private Response write(Request request)
             throws BadRequest, ExecutionException, InterruptedException {
         var command = JsonRequests.command(JsonRequests.json(request.body()));
-        if (command instanceof Command.Set(var key, _) && isOfTheBook(key)) {
+        if (command instanceof Command.Set(var key, _) && isBookKey(key)) {
             throw new BadRequest("the key %s reads the book and cannot be set".formatted(key));
         }
         var applied = engine.node().propose(CommandFormat.encode(command)).get();
         return JsonResponses.outcome(applied.id(), applied.result());
     }
 
-    private static boolean isOfTheBook(String key) {
+    private static boolean isBookKey(String key) {
         return key.equals(ORDERS) || SEQUENCE.contains(key);
     }
 
@@ -87,14 +87,14 @@ public final class Api {
         var key = JsonRequests.key(JsonRequests.json(request.body()));
         var exchange = engine.exchange();
         if (key.equals(ORDERS)) {
-            var orders = ask(consistency, exchange::orders).get();
+            var orders = query(consistency, exchange::orders).get();
             return JsonResponses.ok(JsonResponses.orders(orders).toString());
         }
         if (SEQUENCE.contains(key)) {
             return JsonResponses.ok(
-                    Long.toUnsignedString(ask(consistency, exchange::sequence).get()));
+                    Long.toUnsignedString(query(consistency, exchange::sequence).get()));
         }
-        return JsonResponses.ok(ask(consistency, () -> text(exchange, key)).get());
+        return JsonResponses.ok(query(consistency, () -> text(exchange, key)).get());
     }
 
     private static String text(Exchange exchange, String key) {
@@ -102,8 +102,8 @@ public final class Api {
         return value == null ? "" : value;
     }
 
-    private <T> CompletableFuture<T> ask(Consistency consistency, Supplier<T> question) {
-        return engine.node().read(consistency, question);
+    private <T> CompletableFuture<T> query(Consistency consistency, Supplier<T> read) {
+        return engine.node().read(consistency, read);
     }
 
     private Response metrics(Request request) throws ExecutionException, InterruptedException {

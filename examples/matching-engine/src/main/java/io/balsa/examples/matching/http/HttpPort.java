@@ -21,7 +21,7 @@ public final class HttpPort implements AutoCloseable {
 
     /// Up to this multiple of the limit is read and discarded, so that the client can read the
     /// response.
-    private static final int PASSED_OVER_MAX = 16;
+    private static final int DISCARD_FACTOR_MAX = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
     private static final int BACKLOG = 128;
@@ -38,7 +38,7 @@ public final class HttpPort implements AutoCloseable {
     /// @throws IOException if it cannot listen there
     public static HttpPort open(InetSocketAddress address, Api api) throws IOException {
         var port = new HttpPort(HttpServer.create(address, BACKLOG));
-        port.server.createContext("/", exchange -> answer(exchange, api));
+        port.server.createContext("/", exchange -> handle(exchange, api));
         port.server.setExecutor(port.threads);
         port.server.start();
         return port;
@@ -49,7 +49,7 @@ public final class HttpPort implements AutoCloseable {
         return server.getAddress();
     }
 
-    private static void answer(HttpExchange exchange, Api api) throws IOException {
+    private static void handle(HttpExchange exchange, Api api) throws IOException {
         try (exchange) {
             var reply = reply(exchange, api);
             var bytes = reply.bytes();
@@ -62,7 +62,7 @@ public final class HttpPort implements AutoCloseable {
     private static Response reply(HttpExchange exchange, Api api) throws IOException {
         var body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
         if (body.length > BODY_BYTES_MAX) {
-            passOver(exchange.getRequestBody());
+            discard(exchange.getRequestBody());
             return JsonResponses.failure(
                     413, "the request body is larger than %d bytes".formatted(BODY_BYTES_MAX));
         }
@@ -74,7 +74,7 @@ public final class HttpPort implements AutoCloseable {
                         new String(body, UTF_8),
                         accept != null && accept.contains("application/json"));
         try {
-            return api.answer(request);
+            return api.handle(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return JsonResponses.failure(503, "this member is shutting down");
@@ -85,8 +85,8 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /// Closing a connection with unread data resets it, and the client may miss the response.
-    private static void passOver(InputStream rest) throws IOException {
-        for (var i = 0; i < PASSED_OVER_MAX; i++) {
+    private static void discard(InputStream rest) throws IOException {
+        for (var i = 0; i < DISCARD_FACTOR_MAX; i++) {
             if (rest.readNBytes(BODY_BYTES_MAX).length == 0) {
                 return;
             }

@@ -59,20 +59,20 @@ final class JsonResponses {
     }
 
     private static Response written(EntryId id, ObjectNode data) {
-        var answer = object();
-        answer.set("log_id", logId(id));
-        answer.set("data", data);
-        answer.putNull("membership");
-        return ok(answer);
+        var response = object();
+        response.set("log_id", logId(id));
+        response.set("data", data);
+        response.putNull("membership");
+        return ok(response);
     }
 
     /// The response to a membership change that entry `id` has completed.
     static Response changed(EntryId id, Membership membership) {
-        var answer = object();
-        answer.set("log_id", logId(id));
-        answer.set("data", object().putNull("value"));
-        answer.set("membership", membership(membership));
-        return ok(answer);
+        var response = object();
+        response.set("log_id", logId(id));
+        response.set("data", object().putNull("value"));
+        response.set("membership", membership(membership));
+        return ok(response);
     }
 
     static ObjectNode logId(EntryId id) {

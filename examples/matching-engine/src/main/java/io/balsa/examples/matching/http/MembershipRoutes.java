@@ -15,9 +15,9 @@ import java.util.concurrent.ExecutionException;
 /// The routes for changes of the membership.
 final class MembershipRoutes {
     /// The default peer port is the client port plus this offset.
-    static final int RAFT_PORT_DISTANCE = 1_000;
+    static final int RAFT_PORT_OFFSET = 1_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// A learner that is at most this many entries behind has caught up.
     private static final long LAG_ENTRIES_MAX = 100;
@@ -35,22 +35,22 @@ final class MembershipRoutes {
         var first =
                 Membership.ofVoters(new TreeMap<>(Map.of(self, engine.raftAddress().toString())));
         var _ = node.membership().bootstrap(first).get();
-        var _ = node.await().leader(PATIENCE).get();
+        var _ = node.await().leader(TIMEOUT).get();
         return JsonResponses.ok(JsonResponses.nothing());
     }
 
     /// Adds a learner, and waits until it has caught up: `[2,"host:port"]` with its client address,
     /// or `{"node_id":2,"addr":"host:port"}` with its peer address.
     Response addLearner(JsonNode body) throws BadRequest, ExecutionException, InterruptedException {
-        var isPair = body.isArray() && body.size() == 2;
-        var id = id(isPair ? body.get(0) : JsonRequests.required(body, "node_id"));
+        var isTuple = body.isArray() && body.size() == 2;
+        var id = id(isTuple ? body.get(0) : JsonRequests.required(body, "node_id"));
         var address =
-                isPair
-                        ? address(body.get(1), RAFT_PORT_DISTANCE)
+                isTuple
+                        ? address(body.get(1), RAFT_PORT_OFFSET)
                         : address(JsonRequests.required(body, "addr"), 0);
         var membership = engine.node().membership();
         var entry = membership.addLearner(id, address.toString(), false).get();
-        var _ = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, PATIENCE, _ -> {}).get();
+        var _ = membership.awaitCaughtUp(id, LAG_ENTRIES_MAX, TIMEOUT, _ -> {}).get();
         return JsonResponses.changed(entry.id(), entry.membership());
     }
 

@@ -73,7 +73,7 @@ public final class Applier<R> {
     private static final long READ_BYTES_MAX = 4 << 20;
 
     /// Callbacks can keep adding work, and the lane may share its thread with others.
-    private static final int WORK_OF_A_RUN_MAX = 1_024;
+    private static final int ITEMS_PER_RUN_MAX = 1_024;
 
     /// Work for the apply lane.
     sealed interface Work<R> {
@@ -87,17 +87,17 @@ public final class Applier<R> {
         record Restore<R>(SnapshotMetadata metadata) implements Work<R> {}
 
         /// Check whether a snapshot is due.
-        record Consider<R>() implements Work<R> {}
+        record CheckSnapshot<R>() implements Work<R> {}
 
         /// No entries will follow `index`, because this member was removed from its group.
         record End<R>(long index) implements Work<R> {}
 
         /// Run these reads when `index` is applied.
-        record Ask<R>(long index, List<PendingRequest.Read<?>> queries) implements Work<R> {}
+        record Read<R>(long index, List<PendingRequest.Read<?>> queries) implements Work<R> {}
     }
 
     private final Queue<Work<R>> queue = new ConcurrentLinkedQueue<>();
-    private final DirectReads direct = new DirectReads(this::isIdle, this::takeOver);
+    private final DirectReads direct = new DirectReads(this::isIdle, this::enqueueReads);
     private final Lane lane;
     private final AppliedState<R> state;
     private final LogStore store;
@@ -107,10 +107,10 @@ public final class Applier<R> {
 
     private final CommandsAwaitingApply<R> awaited = new CommandsAwaitingApply<>();
     private final ReadsAwaitingApply reads = new ReadsAwaitingApply();
-    private volatile long answeredIndex;
+    private volatile long completedIndex;
     private Consumer<PeerMessage.AppliedDigest> onSpan = _ -> {};
     private volatile Runnable onRun = () -> {};
-    private final BiConsumer<EntryId, R> onResult = this::answer;
+    private final BiConsumer<EntryId, R> onResult = this::completeCaller;
     private long appliedCommands;
 
     /// The work in progress and its thread; null while the lane is idle.
@@ -131,7 +131,10 @@ public final class Applier<R> {
             PersistedState found,
             @Nullable SnapshotBuilder snapshots,
             Consumer<Throwable> onFailure) {
-        lane = setup.environment().runtime().lane("apply", () -> direct.without(this::runAndTell));
+        lane =
+                setup.environment()
+                        .runtime()
+                        .lane("apply", () -> direct.runExclusively(this::runAndNotify));
         state = new AppliedState<>(setup.machine(), setup.environment().observer());
         store = setup.environment().store();
         snapshotStore = setup.environment().snapshots();
@@ -183,14 +186,14 @@ public final class Applier<R> {
 
     /// Schedules a check whether a snapshot is due.
     public void considerSnapshot() {
-        queue.add(new Work.Consider<>());
+        queue.add(new Work.CheckSnapshot<>());
         lane.wake();
     }
 
     /// Runs reads once `index` is applied. The caller must wake the lane if it [#hasWork].
-    public void ask(long index, List<PendingRequest.Read<?>> queries) {
-        if (index > answeredIndex || !direct.offer(queries)) {
-            queue.add(new Work.Ask<>(index, queries));
+    public void read(long index, List<PendingRequest.Read<?>> queries) {
+        if (index > completedIndex || !direct.offer(queries)) {
+            queue.add(new Work.Read<>(index, queries));
         }
     }
 
@@ -199,8 +202,8 @@ public final class Applier<R> {
     }
 
     /// Falls back to running reads on the lane.
-    private void takeOver(List<PendingRequest.Read<?>> queries) {
-        queue.add(new Work.Ask<>(0, queries));
+    private void enqueueReads(List<PendingRequest.Read<?>> queries) {
+        queue.add(new Work.Read<>(0, queries));
         lane.wake();
     }
 
@@ -242,7 +245,7 @@ public final class Applier<R> {
     }
 
     private static void expireReads(@Nullable Work<?> work, long now) {
-        if (work instanceof Work.Ask<?>(_, var queries)) {
+        if (work instanceof Work.Read<?>(_, var queries)) {
             PendingRequest.Read.expireDue(queries, now);
         }
     }
@@ -255,7 +258,7 @@ public final class Applier<R> {
         this.isLate = isLate;
     }
 
-    private boolean mustLeave() {
+    private boolean mustAbandon() {
         var late = isLate;
         return late != null && late.getAsBoolean();
     }
@@ -272,11 +275,11 @@ public final class Applier<R> {
     }
 
     /// The futures of all commands up to this index have been completed.
-    public long answeredIndex() {
-        return answeredIndex;
+    public long completedIndex() {
+        return completedIndex;
     }
 
-    private void runAndTell() {
+    private void runAndNotify() {
         run();
         try {
             onRun.run();
@@ -290,8 +293,8 @@ public final class Applier<R> {
     public void run() {
         thread = Thread.currentThread();
         try {
-            for (var done = 0; !isClosed && !mustLeave(); done++) {
-                if (done == WORK_OF_A_RUN_MAX && isLate == null) {
+            for (var done = 0; !isClosed && !mustAbandon(); done++) {
+                if (done == ITEMS_PER_RUN_MAX && isLate == null) {
                     lane.wake();
                     return;
                 }
@@ -305,14 +308,14 @@ public final class Applier<R> {
                             awaited.add(first, callers, state.last());
                     case Work.Apply<R>(var index, var entries) -> onApply(index, entries);
                     case Work.Restore<R>(var metadata) -> onRestore(metadata);
-                    case Work.Consider<R>() -> considerNow();
-                    case Work.Ask<R>(var index, var queries) -> onAsk(index, queries);
+                    case Work.CheckSnapshot<R>() -> considerNow();
+                    case Work.Read<R>(var index, var queries) -> onRead(index, queries);
                     case Work.End<R>(var index) -> {
                         awaited.end(index);
                         reads.end(index);
                     }
                 }
-                answeredIndex = state.index();
+                completedIndex = state.index();
             }
         } catch (IOException | RuntimeException | Error e) {
             isClosed = true;
@@ -328,20 +331,20 @@ public final class Applier<R> {
         if (entries != null && isNext(entries)) {
             applyAll(entries);
         }
-        while (state.index() < index && !mustLeave()) {
+        while (state.index() < index && !mustAbandon()) {
             var more = store.read(state.index() + 1, index, READ_BYTES_MAX);
             if (more.isEmpty()) {
                 return; // A snapshot has replaced them, and is restored next.
             }
             applyAll(more);
         }
-        reads.ask(state.index());
+        reads.runThrough(state.index());
         considerNow();
     }
 
     private void applyAll(List<Entry> entries) {
         for (var entry : entries) {
-            if (mustLeave()) {
+            if (mustAbandon()) {
                 return;
             }
             apply(entry);
@@ -373,7 +376,7 @@ public final class Applier<R> {
                     last.index() >= metadata.last().index(),
                     "a snapshot is kept until there is a newer one");
             state.restore(snapshot.metadata(), new Content(content));
-            awaited.passOver(last.index());
+            awaited.skipThrough(last.index());
             awaited.enter(last.term());
         } catch (IOException e) {
             var failure = new InstallFailure(e, 0, state.index());
@@ -383,9 +386,9 @@ public final class Applier<R> {
             throw e;
         }
         if (snapshots != null) {
-            snapshots.countAnew();
+            snapshots.resetCounts();
         }
-        reads.ask(state.index());
+        reads.runThrough(state.index());
     }
 
     private void apply(Entry entry) {
@@ -405,7 +408,7 @@ public final class Applier<R> {
         }
     }
 
-    private void answer(EntryId id, R result) {
+    private void completeCaller(EntryId id, R result) {
         appliedCommands++;
         var caller = awaited.take(id);
         if (caller != null) {
@@ -413,9 +416,9 @@ public final class Applier<R> {
         }
     }
 
-    private void onAsk(long index, List<PendingRequest.Read<?>> queries) {
+    private void onRead(long index, List<PendingRequest.Read<?>> queries) {
         if (index <= state.index()) {
-            queries.forEach(PendingRequest.Read::ask);
+            queries.forEach(PendingRequest.Read::run);
         } else {
             reads.add(index, queries);
         }
@@ -429,13 +432,13 @@ public final class Applier<R> {
     /// Stops the lane. No read uses the state machine afterwards.
     public void close() {
         lane.close();
-        direct.without(() -> isClosed = true);
+        direct.runExclusively(() -> isClosed = true);
     }
 
     /// Fails all pending requests. Only call this after the lane has stopped.
-    public void refuseAll(RaftException.Stopped unanswered, RaftException.Stopped unread) {
+    public void failAll(RaftException.Stopped inDoubt, RaftException.Stopped unread) {
         isClosed = true;
-        direct.refuseAll(unread);
+        direct.failAll(unread);
         var rest = new ArrayDeque<>(queue);
         queue.clear();
         var callers = new ArrayList<Command<R>>();
@@ -443,12 +446,15 @@ public final class Applier<R> {
         for (var work : rest) {
             switch (work) {
                 case Work.Expect<R>(_, var late) -> callers.addAll(late);
-                case Work.Apply<R> _, Work.Restore<R> _, Work.Consider<R> _, Work.End<R> _ -> {}
-                case Work.Ask<R>(var index, var queries) -> reads.add(index, queries);
+                case Work.Apply<R> _,
+                        Work.Restore<R> _,
+                        Work.CheckSnapshot<R> _,
+                        Work.End<R> _ -> {}
+                case Work.Read<R>(var index, var queries) -> reads.add(index, queries);
             }
         }
-        callers.forEach(caller -> caller.fail(unanswered));
-        reads.refuseAll(unread);
+        callers.forEach(caller -> caller.fail(inDoubt));
+        reads.failAll(unread);
     }
 
     /// The stream from which a state machine is restored. Fails when the member stops.
@@ -459,17 +465,17 @@ public final class Applier<R> {
 
         @Override
         public int read() throws IOException {
-            checkNotEnding();
+            checkNotStopping();
             return super.read();
         }
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            checkNotEnding();
+            checkNotStopping();
             return super.read(target, offset, length);
         }
 
-        private void checkNotEnding() throws IOException {
+        private void checkNotStopping() throws IOException {
             if (isLate != null) {
                 throw new IOException("the member is stopping");
             }

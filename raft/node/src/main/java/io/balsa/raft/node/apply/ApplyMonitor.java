@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 /// Logs the lane's stack and fails expired reads. Runs on the event loop only.
 public final class ApplyMonitor {
     /// How long one work item may take before a warning is logged.
-    static final long PATIENCE_NANOS = 2_000_000_000L;
+    static final long WARN_AFTER_NANOS = 2_000_000_000L;
 
     /// The minimum interval between warnings.
-    private static final long SILENCE_NANOS = 60_000_000_000L;
+    private static final long WARN_INTERVAL_NANOS = 60_000_000_000L;
 
     /// The maximum interval between checks.
-    private static final long LOOK_NANOS = 1_000_000_000L;
+    private static final long POLL_NANOS = 1_000_000_000L;
 
     private static final int FRAMES_MAX = 4;
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
@@ -31,8 +31,8 @@ public final class ApplyMonitor {
     private @Nullable Object work;
     private long appliedIndex;
     private long since;
-    private long lookAt;
-    private long directLookAt = Long.MIN_VALUE;
+    private long pollAt;
+    private long directPollAt = Long.MIN_VALUE;
     private long silentUntil = Long.MIN_VALUE;
 
     public ApplyMonitor(MemberId self, Applier<?> applier) {
@@ -47,9 +47,9 @@ public final class ApplyMonitor {
 
     /// Called in every loop iteration, so it is very cheap while the lane makes progress.
     @SuppressWarnings("ReferenceEquality") // Compares work items by identity.
-    public void look(long now) {
-        if (now >= directLookAt) {
-            directLookAt = now + LOOK_NANOS;
+    public void poll(long now) {
+        if (now >= directPollAt) {
+            directPollAt = now + POLL_NANOS;
             applier.expireDirectReads(now);
         }
         var next = applier.nextWork();
@@ -58,52 +58,52 @@ public final class ApplyMonitor {
             work = next;
             appliedIndex = applied;
             since = now;
-            lookAt = now + LOOK_NANOS;
-        } else if (now >= lookAt) {
-            lookAt = now + LOOK_NANOS;
+            pollAt = now + POLL_NANOS;
+        } else if (now >= pollAt) {
+            pollAt = now + POLL_NANOS;
             applier.expireReads(now);
-            tell(now);
+            warn(now);
         }
     }
 
     /// The time of the next check.
     public long deadline() {
-        return lookAt;
+        return pollAt;
     }
 
-    private void tell(long now) {
+    private void warn(long now) {
         var thread = applier.thread();
         if (thread == null
                 || work instanceof Applier.Work.Restore // A restore may take arbitrarily long.
-                || now - since < PATIENCE_NANOS
+                || now - since < WARN_AFTER_NANOS
                 || now < silentUntil) {
             return;
         }
-        silentUntil = now + SILENCE_NANOS;
+        silentUntil = now + WARN_INTERVAL_NANOS;
         log.warn(
                 "member {} has not applied commands or served reads for {} s: its"
                         + " apply thread is in {}. Move slow or blocking work, such as a"
                         + " join() in a callback, to another thread",
                 self,
                 (now - since) / 1_000_000_000,
-                place(thread.getStackTrace()));
+                describe(thread.getStackTrace()));
     }
 
     /// The application's stack frames, plus the JDK method that the topmost one called.
-    static String place(StackTraceElement[] stack) {
+    static String describe(StackTraceElement[] stack) {
         var own = 0;
-        while (own < stack.length - 1 && isOfTheJdk(stack[own])) {
+        while (own < stack.length - 1 && isJdkFrame(stack[own])) {
             own++;
         }
         var callee = Arrays.stream(stack, Math.max(0, own - 1), own);
-        var callers = Arrays.stream(stack, own, stack.length).filter(frame -> !isOfTheJdk(frame));
+        var callers = Arrays.stream(stack, own, stack.length).filter(frame -> !isJdkFrame(frame));
         return Stream.concat(callee, callers)
                 .limit(FRAMES_MAX)
                 .map(StackTraceElement::toString)
                 .collect(Collectors.joining(", called by "));
     }
 
-    private static boolean isOfTheJdk(StackTraceElement frame) {
+    private static boolean isJdkFrame(StackTraceElement frame) {
         var name = frame.getClassName();
         return name.startsWith("java.") || name.startsWith("jdk.") || name.startsWith("sun.");
     }

@@ -10,17 +10,17 @@ import java.util.List;
 /// other threads, because the event loop must never block.
 public record CallerReplies(CounterRecorder counterRecorder, NodeRuntime runtime) {
     /// Completes one future asynchronously.
-    public void give(Runnable answer) {
-        runtime.callBack(answer);
+    public void complete(Runnable completion) {
+        runtime.callBack(completion);
     }
 
     /// Only futures with callbacks can block, so only those get a thread of their own.
-    public void refuse(List<? extends PendingRequest> callers, RaftException reason) {
-        counterRecorder.refused(reason, callers.size());
-        give(() ->
+    public void reject(List<? extends PendingRequest> callers, RaftException reason) {
+        counterRecorder.rejected(reason, callers.size());
+        complete(() ->
                 callers.forEach(caller -> {
-                    if (caller.isFollowed()) {
-                        give(() -> caller.fail(reason));
+                    if (caller.hasCallbacks()) {
+                        complete(() -> caller.fail(reason));
                     } else {
                         caller.fail(reason);
                     }

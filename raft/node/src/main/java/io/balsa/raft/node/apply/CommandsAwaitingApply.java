@@ -101,7 +101,7 @@ final class CommandsAwaitingApply<R> {
 
     /// A snapshot covers everything up to `index`, so the results of these commands are unknown
     /// here.
-    void passOver(long index) {
+    void skipThrough(long index) {
         for (Iterator<Run<R>> each = runs.iterator(); each.hasNext(); ) {
             var run = each.next();
             run.remove(run.first().index(), index + 1, CommandsAwaitingApply::failUnknown);

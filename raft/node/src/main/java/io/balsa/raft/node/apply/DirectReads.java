@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// ([io.balsa.raft.node.RequestOptions#readingOn]). These threads never wait for the lane.
 final class DirectReads {
     /// Guards the state machine.
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
 
     /// Unfinished batches. An executor may be slow, or shut down without running them.
     private final Set<Batch> open = ConcurrentHashMap.newKeySet();
@@ -35,12 +35,12 @@ final class DirectReads {
     }
 
     /// Runs `task` while no direct read is running.
-    void without(Runnable task) {
-        turn.lock();
+    void runExclusively(Runnable task) {
+        lock.lock();
         try {
             task.run();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
@@ -64,10 +64,10 @@ final class DirectReads {
     /// Fails the reads that have expired at `now`.
     void expire(long now) {
         open.forEach(batch -> Read.expireDue(batch.queries, now));
-        open.removeIf(batch -> batch.queries.stream().allMatch(Read::isAnswered));
+        open.removeIf(batch -> batch.queries.stream().allMatch(Read::isDone));
     }
 
-    void refuseAll(RaftException reason) {
+    void failAll(RaftException reason) {
         open.forEach(batch -> batch.queries.forEach(query -> query.fail(reason)));
         open.clear();
     }
@@ -81,7 +81,7 @@ final class DirectReads {
 
         @Override
         public void run() {
-            answer(queries);
+            runAll(queries);
             open.remove(this);
         }
     }
@@ -97,25 +97,25 @@ final class DirectReads {
     }
 
     /// Callbacks run outside the lock, so that the lane does not wait for them.
-    private void answer(List<Read<?>> queries) {
+    private void runAll(List<Read<?>> queries) {
         for (var i = 0; i < queries.size(); i++) {
-            var answer = lookIfIdle(queries.get(i));
-            if (answer == null) {
+            var completion = evaluateIfIdle(queries.get(i));
+            if (completion == null) {
                 lane.accept(queries.subList(i, queries.size()));
                 return;
             }
-            answer.run();
+            completion.run();
         }
     }
 
-    private @Nullable Runnable lookIfIdle(Read<?> query) {
-        if (turn.isHeldByCurrentThread() || !turn.tryLock()) {
+    private @Nullable Runnable evaluateIfIdle(Read<?> query) {
+        if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
             return null;
         }
         try {
-            return mayRead.getAsBoolean() ? query.look() : null;
+            return mayRead.getAsBoolean() ? query.evaluate() : null;
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /// Runs on the apply lane only, except [#receive].
 public final class DivergenceCheck {
     /// Members compare digests after being idle for this long.
-    static final long QUIET_NANOS = 200_000_000;
+    static final long IDLE_NANOS = 200_000_000;
 
     /// The interval between further comparisons while idle: a message may have been lost, or a
     /// member may have started.
@@ -67,11 +67,11 @@ public final class DivergenceCheck {
         this.link = link;
         this.applier = applier;
         this.counterRecorder = counterRecorder;
-        applier.onSpan(this::tell);
+        applier.onSpan(this::broadcast);
     }
 
     /// Queues a digest for [#run] to compare. Called on transport threads.
-    public void hear(MemberId from, AppliedDigest digest) {
+    public void receive(MemberId from, AppliedDigest digest) {
         var _ = arrived.offer(new Arrived(from, digest));
     }
 
@@ -87,22 +87,22 @@ public final class DivergenceCheck {
             compare(next.from(), next.digest());
             next = arrived.poll();
         }
-        return isClosed ? Long.MAX_VALUE : tellWhenQuiet(now);
+        return isClosed ? Long.MAX_VALUE : broadcastWhenIdle(now);
     }
 
-    private long tellWhenQuiet(long now) {
+    private long broadcastWhenIdle(long now) {
         var index = applier.appliedIndex();
         if (index != seenIndex) {
             seenIndex = index;
-            deadline = now + QUIET_NANOS;
+            deadline = now + IDLE_NANOS;
         } else if (now >= deadline) {
-            tell(applier.digest());
+            broadcast(applier.digest());
             deadline = now + REPEAT_NANOS;
         }
         return deadline;
     }
 
-    private void tell(AppliedDigest own) {
+    private void broadcast(AppliedDigest own) {
         var known = checkpoints.get(own.lastIndex());
         if (known == null || !known.own().equals(own)) {
             checkpoints.put(own.lastIndex(), new Checkpoint(own, new TreeMap<>()));
@@ -131,7 +131,7 @@ public final class DivergenceCheck {
         if (!theirs.isResponse()) {
             link.send(from, own.asResponse());
         }
-        var isNews = divergedFrom.add(from);
+        var isNew = divergedFrom.add(from);
         counterRecorder.count(RaftCounter.DIVERGENCES);
         checkpoint.others().put(from, theirs);
         if (isOutvoted(checkpoint, membership)) {
@@ -141,7 +141,7 @@ public final class DivergenceCheck {
                                     + " new id and an empty data directory")
                             .formatted(differences(checkpoint)));
         }
-        if (isNews) {
+        if (isNew) {
             LOG.error(
                     "members {} and {} have diverged: {}. The one that disagrees with"
                             + " a majority stops automatically. If neither stops, replace one"

@@ -18,10 +18,10 @@ public sealed interface PendingRequest {
     /// The deadline, on the member's clock; [Long#MAX_VALUE] for none.
     long expiry();
 
-    boolean isAnswered();
+    boolean isDone();
 
     /// Whether the caller has attached a callback to the future.
-    boolean isFollowed();
+    boolean hasCallbacks();
 
     /// Fails the request with a timeout.
     void expire();
@@ -32,12 +32,12 @@ public sealed interface PendingRequest {
     ///
     /// @param future null for fire-and-forget
     record Command<R>(
-            ByteBuffer command, @Nullable CompletableFuture<Applied<R>> answer, long expiry)
+            ByteBuffer command, @Nullable CompletableFuture<Applied<R>> future, long expiry)
             implements PendingRequest {
 
         /// A command without a timeout.
-        public Command(ByteBuffer command, CompletableFuture<Applied<R>> answer) {
-            this(command, answer, Long.MAX_VALUE);
+        public Command(ByteBuffer command, CompletableFuture<Applied<R>> future) {
+            this(command, future, Long.MAX_VALUE);
         }
 
         public int bytes() {
@@ -46,26 +46,26 @@ public sealed interface PendingRequest {
 
         /// The request was applied as the entry `id`, with this result.
         void complete(EntryId id, R result) {
-            if (answer != null) {
-                answer.complete(new Applied<>(id, detached(result)));
+            if (future != null) {
+                future.complete(new Applied<>(id, detached(result)));
             }
         }
 
         @Override
         public void fail(RaftException reason) {
-            if (answer != null) {
-                answer.completeExceptionally(reason);
+            if (future != null) {
+                future.completeExceptionally(reason);
             }
         }
 
         @Override
-        public boolean isAnswered() {
-            return answer == null || answer.isDone();
+        public boolean isDone() {
+            return future == null || future.isDone();
         }
 
         @Override
-        public boolean isFollowed() {
-            return answer != null && answer.getNumberOfDependents() > 0;
+        public boolean hasCallbacks() {
+            return future != null && future.getNumberOfDependents() > 0;
         }
 
         @Override
@@ -81,48 +81,45 @@ public sealed interface PendingRequest {
     ///
     /// @param reader see [io.balsa.raft.node.RequestOptions#readingOn]; null for none
     record Read<T>(
-            Supplier<T> question,
-            CompletableFuture<T> answer,
-            long expiry,
-            @Nullable Executor reader)
+            Supplier<T> query, CompletableFuture<T> future, long expiry, @Nullable Executor reader)
             implements PendingRequest {
 
         /// Fails the reads that have expired at `now`.
-        static void expireDue(List<Read<?>> queries, long now) {
-            queries.stream().filter(query -> query.expiry <= now).forEach(Read::expire);
+        static void expireDue(List<Read<?>> reads, long now) {
+            reads.stream().filter(read -> read.expiry <= now).forEach(Read::expire);
         }
 
         /// Runs the query and completes the future, unless it is already complete.
-        void ask() {
-            look().run();
+        void run() {
+            evaluate().run();
         }
 
         /// Runs the query, unless the future is already complete. Returns a task that completes it.
-        Runnable look() {
-            if (answer.isDone()) {
+        Runnable evaluate() {
+            if (future.isDone()) {
                 return () -> {};
             }
             try {
-                var found = detached(question.get());
-                return () -> answer.complete(found);
+                var found = detached(query.get());
+                return () -> future.complete(found);
             } catch (RuntimeException | Error e) {
-                return () -> answer.completeExceptionally(e);
+                return () -> future.completeExceptionally(e);
             }
         }
 
         @Override
         public void fail(RaftException reason) {
-            answer.completeExceptionally(reason);
+            future.completeExceptionally(reason);
         }
 
         @Override
-        public boolean isAnswered() {
-            return answer.isDone();
+        public boolean isDone() {
+            return future.isDone();
         }
 
         @Override
-        public boolean isFollowed() {
-            return answer.getNumberOfDependents() > 0;
+        public boolean hasCallbacks() {
+            return future.getNumberOfDependents() > 0;
         }
 
         @Override
@@ -134,11 +131,11 @@ public sealed interface PendingRequest {
     /// Returns `result` in a form through which the caller cannot modify the state machine, which
     /// would make this member diverge. Only buffers and byte arrays are protected.
     @SuppressWarnings("unchecked") // Each is replaced by one of the same type.
-    private static <T> T detached(T answer) {
-        return switch (answer) {
+    private static <T> T detached(T result) {
+        return switch (result) {
             case ByteBuffer buffer -> (T) buffer.asReadOnlyBuffer().order(buffer.order());
             case byte[] bytes -> (T) bytes.clone();
-            case null, default -> answer;
+            case null, default -> result;
         };
     }
 }

@@ -36,14 +36,14 @@ final class ReadsAwaitingApply {
     }
 
     /// Runs the reads whose read index is at most `appliedIndex`.
-    void ask(long appliedIndex) {
+    void runThrough(long appliedIndex) {
         while (!waiting.isEmpty() && waiting.peek().index() <= appliedIndex) {
-            waiting.remove().queries().forEach(PendingRequest.Read::ask);
+            waiting.remove().queries().forEach(PendingRequest.Read::run);
         }
     }
 
     /// Fails all reads.
-    void refuseAll(RaftException reason) {
+    void failAll(RaftException reason) {
         waiting.forEach(reads -> reads.queries().forEach(query -> query.fail(reason)));
         waiting.clear();
     }

@@ -9,8 +9,8 @@ import io.balsa.raft.node.RaftException;
 public final class RefusalExceptions {
     private RefusalExceptions() {}
 
-    public static RaftException asException(Rejection refusal) {
-        return switch (refusal) {
+    public static RaftException asException(Rejection rejection) {
+        return switch (rejection) {
             case Rejection.NotLeader(var leader) ->
                     new RaftException.NoLeader(
                             leader == null
@@ -52,7 +52,7 @@ public final class RefusalExceptions {
                 "this member was removed from its group: try another member");
     }
 
-    public static RaftException.TermMismatch otherTerm(long expected) {
+    public static RaftException.TermMismatch termMismatch(long expected) {
         return new RaftException.TermMismatch(
                 ("the command was restricted to the leader of term %d, which is no"
                                 + " longer the leader")
@@ -61,10 +61,10 @@ public final class RefusalExceptions {
 
     public static RaftException.ChangeRejected asException(
             ChangeRejection reason, Membership membership) {
-        return new RaftException.ChangeRejected(reason, sentence(reason, membership));
+        return new RaftException.ChangeRejected(reason, message(reason, membership));
     }
 
-    private static String sentence(ChangeRejection reason, Membership membership) {
+    private static String message(ChangeRejection reason, Membership membership) {
         return switch (reason) {
             case ChangeRejection.NotLeader(var leader) ->
                     leader == null
@@ -91,12 +91,12 @@ public final class RefusalExceptions {
                     ("this member already belongs to a group, with the membership of" + " entry %s")
                             .formatted(id);
             case ChangeRejection.EmptyMembership() -> "the change would leave no voters";
-            case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
+            case ChangeRejection.NoMajorityLeft(var responsive, var voters) ->
                     ("only a minority of the resulting voters is reachable (%d voters,"
                                     + " %d reachable); start the others first")
-                            .formatted(voters, answering);
-            case ChangeRejection.MemberRelated about -> sentence(about);
-            case ChangeRejection.TransferRelated about -> sentence(about);
+                            .formatted(voters, responsive);
+            case ChangeRejection.MemberRelated about -> message(about);
+            case ChangeRejection.TransferRelated about -> message(about);
             case ChangeRejection.LeadershipLost() ->
                     "the leader lost leadership; the next leader may complete or roll"
                             + " back the change, and learners that were still catching up stay"
@@ -104,7 +104,7 @@ public final class RefusalExceptions {
         };
     }
 
-    private static String sentence(ChangeRejection.TransferRelated reason) {
+    private static String message(ChangeRejection.TransferRelated reason) {
         return switch (reason) {
             case ChangeRejection.Transferring(var to) ->
                     ("leadership is being transferred to member %s; retry there" + " shortly")
@@ -120,7 +120,7 @@ public final class RefusalExceptions {
         };
     }
 
-    private static String sentence(ChangeRejection.MemberRelated reason) {
+    private static String message(ChangeRejection.MemberRelated reason) {
         return switch (reason) {
             case ChangeRejection.UnknownMember(var member) ->
                     ("there is no member %s, or it does not have the role that the"

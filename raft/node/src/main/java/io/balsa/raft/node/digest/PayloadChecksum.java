@@ -5,20 +5,20 @@ import java.util.zip.CRC32C;
 
 /// Computes the CRC32C of payloads, one at a time. Does not change the buffers.
 public final class PayloadChecksum {
-    private static final int PIECE_BYTES = 4_096;
+    private static final int CHUNK_BYTES = 4_096;
 
     private final CRC32C checksum = new CRC32C();
-    private final byte[] piece = new byte[PIECE_BYTES];
+    private final byte[] chunk = new byte[CHUNK_BYTES];
 
     /// Copies through a reusable array; the JDK would allocate a copy of a read-only buffer each
     /// time.
     public int of(ByteBuffer payload) {
         checksum.reset();
         var end = payload.limit();
-        for (var at = payload.position(); at < end; at += piece.length) {
-            var count = Math.min(piece.length, end - at);
-            payload.get(at, piece, 0, count);
-            checksum.update(piece, 0, count);
+        for (var at = payload.position(); at < end; at += chunk.length) {
+            var count = Math.min(chunk.length, end - at);
+            payload.get(at, chunk, 0, count);
+            checksum.update(chunk, 0, count);
         }
         return (int) checksum.getValue();
     }

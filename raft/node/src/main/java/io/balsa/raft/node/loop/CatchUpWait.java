@@ -19,7 +19,7 @@ public final class CatchUpWait {
     private final MemberId member;
     private final long lagEntriesMax;
     private final Consumer<CatchUpProgress> onProgress;
-    private @Nullable CatchUpProgress told;
+    private @Nullable CatchUpProgress reported;
     private boolean hasLed;
 
     public CatchUpWait(MemberId member, long lagEntriesMax, Consumer<CatchUpProgress> onProgress) {
@@ -31,16 +31,16 @@ public final class CatchUpWait {
     /// Whether the follower has caught up.
     ///
     /// @throws CompletionException with the rejection, if the wait can no longer succeed
-    public boolean isOver(RaftState state) {
-        var refusal = refusal(state);
-        if (refusal != null) {
-            throw new CompletionException(refusal);
+    public boolean isFinished(RaftState state) {
+        var rejection = rejection(state);
+        if (rejection != null) {
+            throw new CompletionException(rejection);
         }
         hasLed = true;
         return isCaughtUp(state);
     }
 
-    private RaftException.@Nullable ChangeRejected refusal(RaftState state) {
+    private RaftException.@Nullable ChangeRejected rejection(RaftState state) {
         var membership = state.membership();
         if (!(state.role() instanceof Role.Leader)) {
             return hasLed
@@ -69,16 +69,16 @@ public final class CatchUpWait {
                         follower.matchedIndex(),
                         state.lastEntry().index(),
                         follower.snapshot());
-        if (told == null || hasAdvanced(told, progress)) {
-            told = progress;
+        if (reported == null || hasAdvanced(reported, progress)) {
+            reported = progress;
             onProgress.accept(progress);
         }
         return progress.lagEntries() <= lagEntriesMax;
     }
 
-    private static boolean hasAdvanced(CatchUpProgress told, CatchUpProgress now) {
-        return told.matchedIndex() != now.matchedIndex()
-                || !Objects.equals(told.snapshot(), now.snapshot());
+    private static boolean hasAdvanced(CatchUpProgress reported, CatchUpProgress now) {
+        return reported.matchedIndex() != now.matchedIndex()
+                || !Objects.equals(reported.snapshot(), now.snapshot());
     }
 
     @Override

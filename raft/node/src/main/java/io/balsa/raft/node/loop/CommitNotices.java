@@ -20,7 +20,7 @@ final class CommitNotices implements Transport.Link {
     private static final long HOLD_NANOS_MAX = 250_000;
 
     private final Transport.Link link;
-    private final LongSupplier answeredIndex;
+    private final LongSupplier completedIndex;
     private final Map<MemberId, CommitNotice> held = new TreeMap<>();
 
     /// Members that forwarded the command at this index, and whose callers wait for its commit.
@@ -31,9 +31,9 @@ final class CommitNotices implements Transport.Link {
     private long deadline = Long.MAX_VALUE;
 
     /// @param completedIndex the index up to which local callers' futures are complete
-    CommitNotices(Transport.Link link, LongSupplier answeredIndex) {
+    CommitNotices(Transport.Link link, LongSupplier completedIndex) {
         this.link = link;
-        this.answeredIndex = answeredIndex;
+        this.completedIndex = completedIndex;
     }
 
     /// Whether a notice is held until more is applied. Can be called on any thread.
@@ -54,7 +54,7 @@ final class CommitNotices implements Transport.Link {
                 return;
             }
             case PeerMessage.Protocol(AppendEntries append, _) -> onAppend(to, append);
-            case PeerMessage.Protocol(ReadIndex _, _) -> letGo(to);
+            case PeerMessage.Protocol(ReadIndex _, _) -> flush(to);
             case PeerMessage.ProposalAccepted(_, var first) -> awaited.put(to, first.index());
             default -> {}
         }
@@ -77,30 +77,30 @@ final class CommitNotices implements Transport.Link {
         if (notice != null && notice.commit() <= append.commit()) {
             held.remove(to);
         } else {
-            letGo(to);
+            flush(to);
         }
     }
 
-    private void letGo(MemberId to) {
+    private void flush(MemberId to) {
         var notice = held.remove(to);
         if (notice != null) {
-            link.send(to, PeerMessage.Protocol.alone(notice));
+            link.send(to, PeerMessage.Protocol.withoutEntries(notice));
         }
     }
 
     /// Called at the end of the iteration that began at `now`. Sends the notices that are due.
     ///
     /// @param isMoreDue whether proposals are about to become entries
-    void look(long now, boolean isMoreDue) {
+    void poll(long now, boolean isMoreDue) {
         if (held.isEmpty()) {
             until = Long.MAX_VALUE;
         } else {
             until = Math.min(until, now + HOLD_NANOS_MAX);
-            isHolding =
-                    true; // Set before reading the completed index; the apply lane does the
-                          // reverse.
-            if (!isMoreDue && (now >= until || isAllAnswered())) {
-                held.forEach((to, notice) -> link.send(to, PeerMessage.Protocol.alone(notice)));
+            isHolding = true; // Set before reading the completed index; the apply lane does the
+            // reverse.
+            if (!isMoreDue && (now >= until || isAllCompleted())) {
+                held.forEach(
+                        (to, notice) -> link.send(to, PeerMessage.Protocol.withoutEntries(notice)));
                 held.clear();
                 until = Long.MAX_VALUE;
             }
@@ -109,9 +109,9 @@ final class CommitNotices implements Transport.Link {
         deadline = isMoreDue ? Long.MAX_VALUE : until;
     }
 
-    private boolean isAllAnswered() {
-        var answered = answeredIndex.getAsLong();
-        return held.values().stream().allMatch(notice -> notice.commit() <= answered);
+    private boolean isAllCompleted() {
+        var completed = completedIndex.getAsLong();
+        return held.values().stream().allMatch(notice -> notice.commit() <= completed);
     }
 
     @Override

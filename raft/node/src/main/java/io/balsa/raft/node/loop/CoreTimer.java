@@ -23,7 +23,7 @@ final class CoreTimer {
     }
 
     /// The event for the core at time `now`, after all messages were processed; null for none.
-    @Nullable Event look(long deadline, long now) {
+    @Nullable Event poll(long deadline, long now) {
         if (now < deadline || (isListening && now < listensUntil)) {
             return null;
         }

@@ -37,18 +37,18 @@ final class DiskMonitor {
     }
 
     /// The state of the disk at time `now`. Call this in every iteration.
-    DiskState look(long now) {
-        var present = writer.written();
+    DiskState poll(long now) {
+        var current = writer.written();
         if (writer.isIdle()) {
             isWaiting = false;
-        } else if (!isWaiting || present != written) {
+        } else if (!isWaiting || current != written) {
             isWaiting = true;
             since = now;
         }
-        written = present;
+        written = current;
         var next = state(now);
         if (next != state) {
-            tell(next, now);
+            logTransition(next, now);
             state = next;
         }
         return state;
@@ -62,7 +62,7 @@ final class DiskMonitor {
     }
 
     /// The disk lane logs a full disk itself, because it knows how much space is missing.
-    private void tell(DiskState next, long now) {
+    private void logTransition(DiskState next, long now) {
         if (next == DiskState.STALLED) {
             log.error(
                     "member {}: the disk has been stalled for {} s: {} is pending."

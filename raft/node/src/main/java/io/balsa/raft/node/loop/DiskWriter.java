@@ -44,7 +44,7 @@ final class DiskWriter {
     private final NodeMetrics metrics;
     private final Consumer<Throwable> onFailure;
     private final AtomicReference<@Nullable EntryId> purge = new AtomicReference<>();
-    private @Nullable Batch stranded;
+    private @Nullable Batch blocked;
     private boolean hasFailed;
     private volatile boolean isFull;
 
@@ -118,16 +118,16 @@ final class DiskWriter {
     /// One run of the lane: writes all queued jobs, in as few batches as the limit allows.
     void run() {
         purge();
-        if (stranded != null) {
-            var again = stranded;
-            stranded = null;
-            carryOut(again);
+        if (blocked != null) {
+            var again = blocked;
+            blocked = null;
+            execute(again);
         }
-        while (!hasFailed && stranded == null && !jobs.isEmpty()) {
+        while (!hasFailed && blocked == null && !jobs.isEmpty()) {
             var batch = new Batch();
             while (batch.bytes < BATCH_BYTES_MAX) {
                 var job = jobs.peek();
-                if (job == null || (takesBack(job) && !batch.isEmpty())) {
+                if (job == null || (truncates(job) && !batch.isEmpty())) {
                     break;
                 }
                 jobs.remove();
@@ -136,7 +136,7 @@ final class DiskWriter {
                     lastIndex = job.write().keepThrough() + job.write().entries().size();
                 }
             }
-            carryOut(batch);
+            execute(batch);
         }
         if (isFull) {
             lane.wakeAt(metrics.now() + FULL_RETRY_NANOS);
@@ -147,7 +147,7 @@ final class DiskWriter {
     /// Whether the job truncates the log. Messages of earlier jobs may refer to the truncated
     /// entries, so they must be sent first: a member only reports log state that is on its disk at
     /// that time (Figure 2).
-    private boolean takesBack(Job job) {
+    private boolean truncates(Job job) {
         var write = job.write();
         return write != null && (write.reset() != null || write.keepThrough() < lastIndex);
     }
@@ -167,14 +167,14 @@ final class DiskWriter {
         }
     }
 
-    private void carryOut(Batch batch) {
+    private void execute(Batch batch) {
         try {
             write(batch);
             batch.then.forEach(this::send);
             done = batch.sequence;
             inbox.put(new Inbox.Item.Persisted<>(batch.sequence));
         } catch (DiskFullException e) {
-            strand(batch, e);
+            retryLater(batch, e);
         } catch (IOException | RuntimeException | Error e) {
             hasFailed = true; // Never retry a failed fsync: it may falsely succeed.
             onFailure.accept(e);
@@ -183,7 +183,7 @@ final class DiskWriter {
 
     /// Messages that waited for the disk have no entries, so any thread can send them.
     private void send(Send send) {
-        link.send(send.to(), PeerMessage.Protocol.alone(send.message()));
+        link.send(send.to(), PeerMessage.Protocol.withoutEntries(send.message()));
     }
 
     private void write(Batch batch) throws IOException {
@@ -201,8 +201,8 @@ final class DiskWriter {
     }
 
     /// Nothing was written, so the same write can be retried.
-    private void strand(Batch batch, DiskFullException reason) {
-        stranded = batch;
+    private void retryLater(Batch batch, DiskFullException reason) {
+        blocked = batch;
         if (!isFull) {
             isFull = true;
             LOG.error("writes are suspended until disk space is freed: {}", reason.getMessage());

@@ -30,7 +30,7 @@ final class EntryPayloads {
     private final Applier<?> applier;
     private final Transport.Link link;
     private final EntrySizeTable sizes;
-    private final RecentEntries recent;
+    private final RecentEntries cache;
 
     /// Entries that arrived with this iteration's events, staged until the core has decided which
     /// of them to append: single entries, and consecutive runs.
@@ -39,7 +39,7 @@ final class EntryPayloads {
     private final List<List<Entry>> stagedRuns = new ArrayList<>();
 
     /// The last entry that was passed to the state machine.
-    private long handedOver;
+    private long dispatchedIndex;
 
     /// @param link the link to other members
     /// @param entryCacheBytesMax the size of the entry cache
@@ -55,8 +55,8 @@ final class EntryPayloads {
         this.link = link;
         var state = restoredState.state();
         sizes = restoredState.sizes();
-        recent = new RecentEntries(state.log().lastIndex(), entryCacheBytesMax);
-        handedOver = state.commitIndex();
+        cache = new RecentEntries(state.log().lastIndex(), entryCacheBytesMax);
+        dispatchedIndex = state.commitIndex();
     }
 
     /// Stages consecutive entries that the core may append before the iteration ends.
@@ -78,7 +78,7 @@ final class EntryPayloads {
             var base = change.entries().previous();
             var entries = staged(change.entries());
             beginAfter(base.index(), persist.snapshot() != null);
-            recent.append(entries);
+            cache.append(entries);
             for (var entry : entries) {
                 sizes.append(entry.payloadBytes());
             }
@@ -139,46 +139,46 @@ final class EntryPayloads {
         return false;
     }
 
-    private void beginAfter(long index, boolean isAnew) {
-        if (isAnew) {
-            recent.reset(index);
+    private void beginAfter(long index, boolean isReset) {
+        if (isReset) {
+            cache.reset(index);
             sizes.reset(index);
         } else {
-            recent.truncateAfter(index);
+            cache.truncateAfter(index);
             sizes.truncateAfter(index);
         }
     }
 
     void send(Send send) {
         if (send.message() instanceof Message.AppendEntries append) {
-            var entries = recent.of(append.entries());
+            var entries = cache.of(append.entries());
             if (entries == null) {
-                reader.add(new LogReader.Request(send, recent.endOf(append.entries())));
+                reader.add(new LogReader.Request(send, cache.endOf(append.entries())));
                 return;
             }
             link.send(send.to(), new PeerMessage.Protocol(append, entries));
         } else {
-            link.send(send.to(), PeerMessage.Protocol.alone(send.message()));
+            link.send(send.to(), PeerMessage.Protocol.withoutEntries(send.message()));
         }
     }
 
     /// Passes committed entries to the apply lane, and returns their size. If that lane is far
     /// behind, it reads them from disk instead, which bounds memory use.
     long commit(long index) {
-        var isNear = recent.has(applier.appliedIndex() + 1);
-        var entries = isNear ? recent.between(handedOver + 1, index) : null;
+        var isNear = cache.has(applier.appliedIndex() + 1);
+        var entries = isNear ? cache.between(dispatchedIndex + 1, index) : null;
         applier.apply(index, entries);
         var bytes = 0L;
-        for (var at = handedOver + 1; at <= index; at++) {
+        for (var at = dispatchedIndex + 1; at <= index; at++) {
             bytes += NodeLimits.ENTRY_BYTES + sizes.bytesAt(at);
         }
-        handedOver = index;
+        dispatchedIndex = index;
         return bytes;
     }
 
     void restore(SnapshotMetadata snapshot) {
         applier.restore(snapshot);
-        handedOver = snapshot.last().index();
+        dispatchedIndex = snapshot.last().index();
     }
 
     void purge(EntryId through) {
@@ -187,9 +187,9 @@ final class EntryPayloads {
     }
 
     /// Ends the iteration: discards staged entries, and evicts cached ones up to `settledThrough`.
-    void tidy(long settledThrough) {
+    void endIteration(long settledThrough) {
         stagedSingly.clear();
         stagedRuns.clear();
-        recent.trim(settledThrough, handedOver);
+        cache.trim(settledThrough, dispatchedIndex);
     }
 }

@@ -64,10 +64,10 @@ final class EventLoop<R> {
     /// The maximum number of items per iteration, which bounds the latency of the first effects.
     /// Followers' responses also wait for whole iterations: if those were long, a busy leader would
     /// see them too late and step down.
-    private static final int TURN_ITEMS_MAX = 1_024;
+    private static final int ITERATION_ITEMS_MAX = 1_024;
 
     /// How long to wait for the leader's response, in maximum election timeouts.
-    private static final int PATIENCE_TIMEOUTS = 10;
+    private static final int RESPONSE_TIMEOUT_ELECTIONS = 10;
 
     private final RaftSetup<R> setup;
     private final Lanes<R> lanes;
@@ -87,7 +87,7 @@ final class EventLoop<R> {
     private final ApplyMonitor applyMonitor;
     private final List<Inbox.Item<R>> taken = new ArrayList<>();
     private final OperatorLog operatorLog;
-    private EntryId introduced = EntryId.NONE;
+    private EntryId addressesEntry = EntryId.NONE;
     private boolean hasLeft;
     private long now;
 
@@ -101,7 +101,7 @@ final class EventLoop<R> {
         this.setup = setup;
         this.inbox = inbox;
         this.lanes = lanes;
-        link = new CommitNotices(lanes.link(), lanes.applier()::answeredIndex);
+        link = new CommitNotices(lanes.link(), lanes.applier()::completedIndex);
         log =
                 new EntryPayloads(
                         restoredState, lanes, link, setup.nodeLimits().entryCacheBytesMax());
@@ -134,7 +134,7 @@ final class EventLoop<R> {
     }
 
     /// Whether the loop must be woken when more is applied. Can be called on any thread.
-    boolean awaitsAnswers() {
+    boolean awaitsApply() {
         return isGathering() || link.isHolding();
     }
 
@@ -143,43 +143,43 @@ final class EventLoop<R> {
     }
 
     /// Runs one iteration. Returns the time of the next one.
-    long turn() {
-        proposals.look();
-        inbox.drain(TURN_ITEMS_MAX, taken::add);
+    long runIteration() {
+        proposals.poll();
+        inbox.drain(ITERATION_ITEMS_MAX, taken::add);
         now =
                 setup.environment()
                         .runtime()
                         .now(); // Must follow the drain: docs/internals/lease-reads.md.
         taken.forEach(this::take);
         taken.clear();
-        lookAtDisk();
-        lookAtTime();
+        pollDisk();
+        pollTimer();
         var gatheredAt = proposals.flush(now, this::step);
         var offeredAt = proposals.takeOffered();
         reads.flush(isRemoved(raft), this::step);
         var effects = raft.effects();
         setup.environment().observer().onEffects(effects);
         metrics.onEffects(effects);
-        effects.forEach(this::carryOut);
-        log.tidy(settledThrough());
+        effects.forEach(this::execute);
+        log.endIteration(settledThrough());
         giveUp();
-        introduceMembers();
+        updateAddresses();
         statePublisher.publish(now, operatorLog);
         if (metrics.isWatching()) {
-            metrics.onTurn(
+            metrics.onIteration(
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
         }
-        changes.answer();
-        link.look(now, proposals.isGathering());
+        changes.completeAll();
+        link.poll(now, proposals.isGathering());
         if (lanes.applier().hasWork()) {
             lanes.applier().wake();
         }
-        applyMonitor.look(now);
+        applyMonitor.poll(now);
         return deadline();
     }
 
-    private void lookAtDisk() {
-        var disk = diskMonitor.look(now);
+    private void pollDisk() {
+        var disk = diskMonitor.poll(now);
         if (disk != raft.disk()) {
             step(new Event.DiskChanged(disk));
         }
@@ -187,8 +187,8 @@ final class EventLoop<R> {
 
     /// Runs after the messages, which may show that peers are alive, and before the requests, which
     /// a leader that steps down must not accept.
-    private void lookAtTime() {
-        var due = timer.look(raft.deadline(), now);
+    private void pollTimer() {
+        var due = timer.poll(raft.deadline(), now);
         if (due != null) {
             step(due);
         }
@@ -198,8 +198,8 @@ final class EventLoop<R> {
         var own = Math.min(statePublisher.deadline(), link.deadline());
         var watched = Math.min(applyMonitor.deadline(), diskMonitor.deadline());
         var others = Math.min(own, watched);
-        var answers = Math.min(timeouts.deadline(), forwardedChanges.deadline());
-        var requests = Math.min(proposals.deadline(), answers);
+        var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
+        var requests = Math.min(proposals.deadline(), responses);
         var core = timer.deadline(raft.deadline(), now);
         return Math.min(core, Math.min(others, requests));
     }
@@ -211,7 +211,7 @@ final class EventLoop<R> {
             lanes.applier().end(raft.commitIndex());
         }
         proposals.giveUp(now);
-        forwardedChanges.look(now);
+        forwardedChanges.poll(now);
         timeouts.expire(now);
     }
 
@@ -229,10 +229,10 @@ final class EventLoop<R> {
     }
 
     /// Gives the transport the addresses in the log.
-    private void introduceMembers() {
+    private void updateAddresses() {
         var effective = raft.membershipEntry().id();
-        if (!effective.equals(introduced)) {
-            introduced = effective;
+        if (!effective.equals(addressesEntry)) {
+            addressesEntry = effective;
             var addresses = raft.addresses();
             if (!addresses.isEmpty()) {
                 link.members(addresses);
@@ -288,13 +288,13 @@ final class EventLoop<R> {
     private void change(Inbox.Item.ChangeGroup<R> item) {
         var leader = raft.leader();
         if (item.isForwarded() && leader != null && !leader.equals(setup.member())) {
-            forwardedChanges.forward(item.what(), leader, item.answer(), now);
+            forwardedChanges.forward(item.what(), leader, item.future(), now);
         } else if (item.what() instanceof PeerMessage.GroupChange.CatchUp) {
             // The leader has changed since the request was made.
             var lost = new PeerMessage.ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
-            changes.reply(changes.answering(item.answer(), lost));
+            changes.reply(changes.completing(item.future(), lost));
         } else {
-            step(changes.change(item.what(), item.answer()));
+            step(changes.change(item.what(), item.future()));
         }
     }
 
@@ -307,7 +307,7 @@ final class EventLoop<R> {
 
     private void receive(MemberId from, PeerMessage message) {
         switch (message) {
-            case PeerMessage.Protocol protocol when !protocol.isWhole() ->
+            case PeerMessage.Protocol protocol when !protocol.hasMatchingEntries() ->
                     LOG.warn(
                             "dropped a message from member {} whose entries do not match its"
                                     + " log range",
@@ -321,12 +321,13 @@ final class EventLoop<R> {
                     log.stage(entries); // Only the leader's entries can be appended.
                 }
             }
-            case PeerMessage.Proposal passedOn -> proposals.onPassedOn(from, passedOn, this::step);
+            case PeerMessage.Proposal proposal -> proposals.onForwarded(from, proposal, this::step);
             case PeerMessage.ProposalAccepted accepted -> proposals.onAccepted(accepted);
-            case PeerMessage.ProposalRejected refused -> proposals.onRefused(refused);
+            case PeerMessage.ProposalRejected rejected -> proposals.onRejected(rejected);
             case PeerMessage.ChangeRequest request ->
                     forwardedChanges.onRequest(from, request, this::step);
-            case PeerMessage.ChangeResponse answer -> forwardedChanges.onAnswer(from, answer, now);
+            case PeerMessage.ChangeResponse response ->
+                    forwardedChanges.onResponse(from, response, now);
             case PeerMessage.SnapshotChunk _,
                     PeerMessage.SnapshotAck _,
                     PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
@@ -335,7 +336,7 @@ final class EventLoop<R> {
 
     // ---- Effects of the core ----
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         switch (effect) {
             case Effect.Accept(var proposal, var first) ->
                     log.stage(proposals.onAccept(proposal, first));
@@ -346,18 +347,18 @@ final class EventLoop<R> {
                                     id,
                                     Entry.Kind.MEMBERSHIP,
                                     MembershipFormat.encode(membership)));
-            case Effect.Reject(var proposal, var reason) -> proposals.onRefuse(proposal, reason);
+            case Effect.Reject(var proposal, var reason) -> proposals.onReject(proposal, reason);
             case Effect.Forward(var proposal, var leader, var term) ->
-                    proposals.onForward(proposal, leader, term, patienceEnd());
+                    proposals.onForward(proposal, leader, term, responseDeadline());
             case Effect.Persist persist -> log.persist(persist);
             case Send send -> log.send(send);
             case Effect.Commit(var index) -> proposals.onCommit(index, log.commit(index));
             case Effect.ReadAt(var read, var index) -> reads.onReadAt(read, index);
-            case Effect.RejectRead(var read, var reason) -> reads.onRefuse(read, reason);
+            case Effect.RejectRead(var read, var reason) -> reads.onReject(read, reason);
             case Effect.ChangeDone done -> changes.onDone(done);
-            case Effect.RejectChange refused -> changes.onRefuse(refused);
+            case Effect.RejectChange rejected -> changes.onReject(rejected);
             case Effect.TransferDone done -> changes.onDone(done);
-            case Effect.RejectTransfer refused -> changes.onRefuse(refused);
+            case Effect.RejectTransfer rejected -> changes.onReject(rejected);
             case Effect.RevertNoted noted -> changes.onDone(noted);
             case Effect.Restore(var snapshot) -> log.restore(snapshot);
             case Effect.Purge(var through) -> log.purge(through);
@@ -368,23 +369,23 @@ final class EventLoop<R> {
         }
     }
 
-    private long patienceEnd() {
-        return now + PATIENCE_TIMEOUTS * setup.timing().electionMaxNanos();
+    private long responseDeadline() {
+        return now + RESPONSE_TIMEOUT_ELECTIONS * setup.timing().electionMaxNanos();
     }
 
     /// Fails commands and reads that other lanes are working on. Only call this after the lane has
     /// stopped.
-    void refuseUnanswered(RaftException.Stopped perhaps) {
-        timeouts.refuseAll(perhaps);
+    void failInFlight(RaftException.Stopped maybeApplied) {
+        timeouts.failAll(maybeApplied);
         lanes.applier().expireReads(Long.MAX_VALUE);
     }
 
     /// Fails all pending requests. Only call this after the lane has stopped.
-    void refuseAll(RaftException.Stopped never, RaftException.Stopped perhaps) {
-        proposals.refuseAll(never, perhaps);
-        reads.refuseAll(never);
-        changes.refuseAll(perhaps);
-        forwardedChanges.refuseAll(perhaps);
-        statePublisher.refuseAll(never);
+    void failAll(RaftException.Stopped notApplied, RaftException.Stopped maybeApplied) {
+        proposals.failAll(notApplied, maybeApplied);
+        reads.failAll(notApplied);
+        changes.failAll(maybeApplied);
+        forwardedChanges.failAll(maybeApplied);
+        statePublisher.failAll(notApplied);
     }
 }

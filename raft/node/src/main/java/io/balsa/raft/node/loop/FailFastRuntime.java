@@ -33,7 +33,7 @@ public record FailFastRuntime(NodeRuntime runtime, Consumer<Throwable> onFailure
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        runtime.callBack(answer);
+    public void callBack(Runnable completion) {
+        runtime.callBack(completion);
     }
 }

@@ -37,7 +37,7 @@ final class ForwardedChanges {
     private static final int REMEMBERED_MAX = 4 * WAITING_MAX;
 
     /// How long to wait for any response from the leader, in maximum election timeouts.
-    private static final int PATIENCE_TIMEOUTS = 10;
+    private static final int RESPONSE_TIMEOUT_ELECTIONS = 10;
 
     private final Raft raft;
     private final Timing timing;
@@ -51,15 +51,15 @@ final class ForwardedChanges {
     private static final class Waiting {
         private final MemberId leader;
         private final ChangeRequest request;
-        private final CompletableFuture<MembershipEntry> answer;
-        private long repeatAt;
+        private final CompletableFuture<MembershipEntry> future;
+        private long retryAt;
         private long giveUpAt;
         private boolean isLeaderGone;
 
-        Waiting(MemberId leader, ChangeRequest request, CompletableFuture<MembershipEntry> answer) {
+        Waiting(MemberId leader, ChangeRequest request, CompletableFuture<MembershipEntry> future) {
             this.leader = leader;
             this.request = request;
-            this.answer = answer;
+            this.future = future;
         }
     }
 
@@ -79,46 +79,46 @@ final class ForwardedChanges {
     void forward(
             GroupChange what,
             MemberId leader,
-            CompletableFuture<MembershipEntry> answer,
+            CompletableFuture<MembershipEntry> future,
             long now) {
         if (waiting.size() >= WAITING_MAX) {
-            var refusal =
+            var rejection =
                     RefusalExceptions.overloaded(
                             "changes waiting for the leader", "forwardedChangesMax", WAITING_MAX);
-            changes.reply(() -> answer.completeExceptionally(refusal));
+            changes.reply(() -> future.completeExceptionally(rejection));
             return;
         }
         var request = new ChangeRequest(++last, raft.term(), what);
-        var mine = new Waiting(leader, request, answer);
-        mine.giveUpAt = patienceEnd(now);
+        var mine = new Waiting(leader, request, future);
+        mine.giveUpAt = responseDeadline(now);
         waiting.put(last, mine);
         send(mine, now);
     }
 
     private void send(Waiting mine, long now) {
-        mine.repeatAt = now + timing.electionMinNanos();
+        mine.retryAt = now + timing.electionMinNanos();
         link.send(mine.leader, mine.request);
     }
 
-    private long patienceEnd(long now) {
-        return now + PATIENCE_TIMEOUTS * timing.electionMaxNanos();
+    private long responseDeadline(long now) {
+        return now + RESPONSE_TIMEOUT_ELECTIONS * timing.electionMaxNanos();
     }
 
-    void onAnswer(MemberId from, ChangeResponse message, long now) {
+    void onResponse(MemberId from, ChangeResponse message, long now) {
         var mine = waiting.get(message.change());
         if (mine == null || !mine.leader.equals(from)) {
             return;
         }
         if (!(message.outcome() instanceof ChangeOutcome.Pending)) {
             waiting.remove(message.change());
-            changes.reply(changes.answering(mine.answer, message.outcome()));
+            changes.reply(changes.completing(mine.future, message.outcome()));
         } else if (!mine.isLeaderGone) {
-            mine.giveUpAt = patienceEnd(now);
+            mine.giveUpAt = responseDeadline(now);
         }
     }
 
     /// Retries requests, and fails those that get no response.
-    void look(long now) {
+    void poll(long now) {
         if (waiting.isEmpty()) {
             return;
         }
@@ -127,14 +127,14 @@ final class ForwardedChanges {
                 // Its response may be in flight, or lost.
                 mine.isLeaderGone = true;
                 mine.giveUpAt = Math.min(mine.giveUpAt, now + timing.electionMaxNanos());
-                mine.repeatAt = now;
+                mine.retryAt = now;
             }
-            if (mine.answer.isDone()) {
+            if (mine.future.isDone()) {
                 waiting.remove(mine.request.change()); // The caller has timed out or cancelled.
             } else if (mine.giveUpAt <= now) {
                 waiting.remove(mine.request.change());
                 changes.reply(givingUp(mine));
-            } else if (mine.repeatAt <= now) {
+            } else if (mine.retryAt <= now) {
                 send(mine, now);
             }
         }
@@ -143,14 +143,14 @@ final class ForwardedChanges {
     private Runnable givingUp(Waiting mine) {
         if (mine.request.what() instanceof GroupChange.CatchUp) {
             var lost = new ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
-            return changes.answering(mine.answer, lost);
+            return changes.completing(mine.future, lost);
         }
         var unknown =
                 new RaftException.OutcomeUnknown(
                         "no response from the leader (member %s), which may have made the"
                                         .formatted(mine.leader)
                                 + " change; check the membership before retrying");
-        return () -> mine.answer.completeExceptionally(unknown);
+        return () -> mine.future.completeExceptionally(unknown);
     }
 
     /// Whether the term has changed or this member was removed.
@@ -162,13 +162,13 @@ final class ForwardedChanges {
     long deadline() {
         var next = Long.MAX_VALUE;
         for (var mine : waiting.values()) {
-            next = Math.min(next, Math.min(mine.repeatAt, mine.giveUpAt));
+            next = Math.min(next, Math.min(mine.retryAt, mine.giveUpAt));
         }
         return next;
     }
 
-    void refuseAll(RaftException.Stopped perhaps) {
-        waiting.values().forEach(mine -> mine.answer.completeExceptionally(perhaps));
+    void failAll(RaftException.Stopped maybeApplied) {
+        waiting.values().forEach(mine -> mine.future.completeExceptionally(maybeApplied));
         waiting.clear();
     }
 

@@ -68,13 +68,13 @@ public final class Inbox<R> {
         record ChangeGroup<R>(
                 PeerMessage.GroupChange what,
                 boolean isForwarded,
-                CompletableFuture<MembershipEntry> answer)
+                CompletableFuture<MembershipEntry> future)
                 implements Item<R> {}
 
         /// An operator's decision about a member that may have lost data.
         ///
         /// @param event creates the event from its request id
-        record TrustDecision<R>(LongFunction<Event> event, CompletableFuture<Void> answer)
+        record TrustDecision<R>(LongFunction<Event> event, CompletableFuture<Void> future)
                 implements Item<R> {}
 
         /// A fire-and-forget operator event for the core.
@@ -129,13 +129,13 @@ public final class Inbox<R> {
 
     /// Adds a proposal, a read or another request, or returns the limit that it exceeds.
     public QueueBudget.@Nullable Limit offer(Item<R> request) {
-        var limit = requests.add(pieces(request), bytes(request));
+        var limit = requests.add(itemCount(request), bytes(request));
         if (limit == null) {
             requestItems.add(timed(request));
             if (!(request instanceof Item.Propose<R>) || !isQuiet.getAsBoolean()) {
                 wake.run();
             }
-            refuseIfClosed();
+            failIfClosed();
         }
         return limit;
     }
@@ -162,7 +162,7 @@ public final class Inbox<R> {
     public void put(Item<R> item) {
         items.add(item);
         wake.run();
-        refuseIfClosed();
+        failIfClosed();
     }
 
     /// Wakes the event loop without adding an item.
@@ -172,17 +172,17 @@ public final class Inbox<R> {
 
     /// Every producer calls this after adding an item: if the member has stopped meanwhile, nothing
     /// else would remove it.
-    private void refuseIfClosed() {
+    private void failIfClosed() {
         var reason = end;
         if (reason != null) {
-            drain(Integer.MAX_VALUE, item -> refuse(item, reason));
+            drain(Integer.MAX_VALUE, item -> fail(item, reason));
         }
     }
 
     /// Fails all queued and future requests.
     void close(RaftException.Stopped reason) {
         end = reason;
-        refuseIfClosed();
+        failIfClosed();
     }
 
     boolean isClosed() {
@@ -216,25 +216,25 @@ public final class Inbox<R> {
             }
             if (item instanceof Item.Receive<R>(_, _, var bytes)) {
                 messages.remove(1, bytes);
-            } else if (pieces(item) > 0) {
-                requests.remove(pieces(item), bytes(item));
+            } else if (itemCount(item) > 0) {
+                requests.remove(itemCount(item), bytes(item));
             }
             taker.accept(item);
         }
         return !queue.isEmpty();
     }
 
-    private static <R> void refuse(Item<R> item, RaftException.Stopped reason) {
+    private static <R> void fail(Item<R> item, RaftException.Stopped reason) {
         switch (item) {
             case Item.Propose<R>(var pending) -> pending.fail(reason);
             case Item.ProposeAll<R>(var callers, _, _) ->
                     callers.forEach(caller -> caller.fail(reason));
-            case Item.TimedProposal<R>(var proposal, _) -> refuse(proposal, reason);
+            case Item.TimedProposal<R>(var proposal, _) -> fail(proposal, reason);
             case Item.Read<R>(var query, _) -> query.fail(reason);
             case Item.AwaitState<R>(var wait) -> wait.fail(reason);
             case Item.CreateGroup<R>(_, var begun) -> begun.completeExceptionally(reason);
-            case Item.ChangeGroup<R>(_, _, var answer) -> answer.completeExceptionally(reason);
-            case Item.TrustDecision<R>(_, var answer) -> answer.completeExceptionally(reason);
+            case Item.ChangeGroup<R>(_, _, var future) -> future.completeExceptionally(reason);
+            case Item.TrustDecision<R>(_, var future) -> future.completeExceptionally(reason);
             case Item.Receive<R> _,
                     Item.OperatorEvent<R> _,
                     Item.LaneEvent<R> _,
@@ -245,7 +245,7 @@ public final class Inbox<R> {
         }
     }
 
-    private static int pieces(Item<?> item) {
+    private static int itemCount(Item<?> item) {
         return switch (item) {
             case Item.Propose<?> _,
                     Item.Read<?> _,
@@ -254,7 +254,7 @@ public final class Inbox<R> {
                     Item.TrustDecision<?> _ ->
                     1;
             case Item.ProposeAll<?>(var callers, _, _) -> callers.size();
-            case Item.TimedProposal<?>(var proposal, _) -> pieces(proposal);
+            case Item.TimedProposal<?>(var proposal, _) -> itemCount(proposal);
             case Item.Receive<?> _,
                     Item.ExpireLater<?> _,
                     Item.Unreachable<?> _,

@@ -32,7 +32,7 @@ record Lanes<R>(
     private static final long LAST_WRITE_NANOS_MAX = 5_000_000_000L;
 
     /// How long a stopping member keeps applying committed entries and completing futures.
-    static final long LAST_ANSWERS_NANOS = 500_000_000;
+    static final long APPLY_GRACE_NANOS = 500_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
@@ -62,18 +62,18 @@ record Lanes<R>(
     }
 
     /// Handles a snapshot message. Called on transport threads.
-    void hearOfSnapshot(MemberId from, PeerMessage message) {
+    void onSnapshotMessage(MemberId from, PeerMessage message) {
         if (snapshots != null) {
-            snapshots.traffic().hear(from, message);
+            snapshots.traffic().receive(from, message);
         } else if (message instanceof PeerMessage.SnapshotChunk(var term, var id, _, _, _, _)) {
-            var refused = PeerMessage.SnapshotAck.Outcome.REJECTED;
-            link.send(from, new PeerMessage.SnapshotAck(term, id, 0, refused, 0));
+            var rejected = PeerMessage.SnapshotAck.Outcome.REJECTED;
+            link.send(from, new PeerMessage.SnapshotAck(term, id, 0, rejected, 0));
         }
     }
 
     /// Handles another member's digest. Called on transport threads.
-    void hearOfDigest(MemberId from, PeerMessage.AppliedDigest digest) {
-        divergence.hear(from, digest);
+    void onDigest(MemberId from, PeerMessage.AppliedDigest digest) {
+        divergence.receive(from, digest);
         applier.wake();
     }
 
@@ -88,7 +88,7 @@ record Lanes<R>(
     /// stays open.
     boolean close(NodeRuntime runtime) {
         divergence.close();
-        var end = runtime.now() + LAST_ANSWERS_NANOS;
+        var end = runtime.now() + APPLY_GRACE_NANOS;
         applier.stop(() -> runtime.now() >= end);
         if (snapshots != null) {
             snapshots.stop();

@@ -19,7 +19,7 @@ public final class OperatorRequest {
     }
 
     /// Queues the request. Can be called on any thread.
-    public void give() {
+    public void submit() {
         if (isWaiting.compareAndSet(false, true)) {
             inbox.put(new Inbox.Item.OperatorEvent<>(this));
         }

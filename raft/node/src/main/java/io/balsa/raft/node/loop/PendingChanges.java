@@ -26,7 +26,7 @@ final class PendingChanges {
     private final Map<Long, Consumer<ChangeOutcome>> changes = new HashMap<>();
     private final Map<Long, CompletableFuture<MembershipEntry>> own = new HashMap<>();
     private final Map<Long, CompletableFuture<Void>> permissions = new HashMap<>();
-    private final Queue<Runnable> answers = new ArrayDeque<>();
+    private final Queue<Runnable> completions = new ArrayDeque<>();
     private long last;
 
     PendingChanges(Raft raft, CallerReplies replies) {
@@ -38,21 +38,21 @@ final class PendingChanges {
         var obstacle = raft.bootstrapRejection(item.first());
         if (obstacle == null) {
             step.accept(new Event.Bootstrapped(item.first()));
-            answers.add(() -> item.begun().complete(null));
+            completions.add(() -> item.begun().complete(null));
         } else {
-            answers.add(failing(item.begun(), obstacle));
+            completions.add(failing(item.begun(), obstacle));
         }
     }
 
     /// Registers a local caller's change.
-    Event change(GroupChange what, CompletableFuture<MembershipEntry> answer) {
+    Event change(GroupChange what, CompletableFuture<MembershipEntry> future) {
         var number = last + 1;
-        own.put(number, answer);
+        own.put(number, future);
         return change(
                 what,
                 outcome -> {
                     own.remove(number);
-                    answers.add(answering(answer, outcome));
+                    completions.add(completing(future, outcome));
                 });
     }
 
@@ -71,28 +71,28 @@ final class PendingChanges {
     }
 
     /// Returns a task that completes `future`; it can run on any thread.
-    Runnable answering(CompletableFuture<MembershipEntry> answer, ChangeOutcome outcome) {
+    Runnable completing(CompletableFuture<MembershipEntry> future, ChangeOutcome outcome) {
         return switch (outcome) {
-            case ChangeOutcome.Done(var membership) -> () -> answer.complete(membership);
-            case ChangeOutcome.Rejected(var reason) -> failing(answer, reason);
+            case ChangeOutcome.Done(var membership) -> () -> future.complete(membership);
+            case ChangeOutcome.Rejected(var reason) -> failing(future, reason);
             case ChangeOutcome.Pending() -> () -> {};
         };
     }
 
-    private Runnable failing(CompletableFuture<?> answer, ChangeRejection reason) {
-        var refusal = RefusalExceptions.asException(reason, raft.membership());
-        return () -> answer.completeExceptionally(refusal);
+    private Runnable failing(CompletableFuture<?> future, ChangeRejection reason) {
+        var rejection = RefusalExceptions.asException(reason, raft.membership());
+        return () -> future.completeExceptionally(rejection);
     }
 
     Event decideTrust(Inbox.Item.TrustDecision<?> item) {
-        permissions.put(++last, item.answer());
+        permissions.put(++last, item.future());
         return item.event().apply(last);
     }
 
     void onDone(Effect.RevertNoted done) {
-        var answer = permissions.remove(done.change());
-        if (answer != null) {
-            answers.add(() -> answer.complete(null));
+        var future = permissions.remove(done.change());
+        if (future != null) {
+            completions.add(() -> future.complete(null));
         } else {
             end(done.change(), new ChangeOutcome.Done(raft.membershipEntry()));
         }
@@ -104,12 +104,12 @@ final class PendingChanges {
                 new ChangeOutcome.Done(new MembershipEntry(done.id(), done.membership())));
     }
 
-    void onRefuse(Effect.RejectChange refused) {
-        var permission = permissions.remove(refused.change());
+    void onReject(Effect.RejectChange rejected) {
+        var permission = permissions.remove(rejected.change());
         if (permission != null) {
-            answers.add(failing(permission, refused.reason()));
+            completions.add(failing(permission, rejected.reason()));
         } else {
-            end(refused.change(), new ChangeOutcome.Rejected(refused.reason()));
+            end(rejected.change(), new ChangeOutcome.Rejected(rejected.reason()));
         }
     }
 
@@ -117,8 +117,8 @@ final class PendingChanges {
         end(done.transfer(), new ChangeOutcome.Done(raft.membershipEntry()));
     }
 
-    void onRefuse(Effect.RejectTransfer refused) {
-        end(refused.transfer(), new ChangeOutcome.Rejected(refused.reason()));
+    void onReject(Effect.RejectTransfer rejected) {
+        end(rejected.transfer(), new ChangeOutcome.Rejected(rejected.reason()));
     }
 
     private void end(long change, ChangeOutcome outcome) {
@@ -129,21 +129,21 @@ final class PendingChanges {
     }
 
     /// Runs a completion on another thread.
-    void reply(Runnable answer) {
-        replies.give(answer);
+    void reply(Runnable completion) {
+        replies.complete(completion);
     }
 
     /// Completes the futures. Called after the new state is published.
-    void answer() {
-        while (!answers.isEmpty()) {
-            replies.give(answers.remove());
+    void completeAll() {
+        while (!completions.isEmpty()) {
+            replies.complete(completions.remove());
         }
     }
 
-    void refuseAll(RaftException.Stopped perhaps) {
-        answer();
-        own.values().forEach(answer -> answer.completeExceptionally(perhaps));
-        permissions.values().forEach(answer -> answer.completeExceptionally(perhaps));
+    void failAll(RaftException.Stopped maybeApplied) {
+        completeAll();
+        own.values().forEach(future -> future.completeExceptionally(maybeApplied));
+        permissions.values().forEach(future -> future.completeExceptionally(maybeApplied));
         permissions.clear();
         changes.clear();
         own.clear();

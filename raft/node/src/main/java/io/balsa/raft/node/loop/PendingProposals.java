@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 ///
 /// The core gets them in as few events as possible, and only those that this member can complete.
 final class PendingProposals<R> {
-    private static final long NOBODY_WAITS = Long.MAX_VALUE;
+    private static final long NEVER = Long.MAX_VALUE;
 
     /// The size of the deduplication window for each member's proposals.
     private static final int REMEMBERED_MAX = 16_384;
@@ -55,17 +55,17 @@ final class PendingProposals<R> {
     private final List<Command<R>> gathered = new ArrayList<>();
 
     private long gatheredBytes;
-    private long gatheredSince = NOBODY_WAITS;
-    private long offeredSince = NOBODY_WAITS;
-    private long submittedSince = NOBODY_WAITS;
+    private long gatheredSince = NEVER;
+    private long offeredSince = NEVER;
+    private long submittedSince = NEVER;
 
     private final Map<Long, Own<R>> own = new HashMap<>();
     private final Map<Long, Foreign> foreign = new HashMap<>();
     private final Map<MemberId, Set<Long>> seen = new TreeMap<>();
-    private final Map<Long, PassedOn<R>> passedOn = new LinkedHashMap<>();
+    private final Map<Long, Forwarded<R>> forwarded = new LinkedHashMap<>();
     private long lastProposal;
-    private long entriesPassedOn;
-    private long bytesPassedOn;
+    private long forwardedEntries;
+    private long forwardedBytes;
 
     /// Commands of local callers.
     ///
@@ -73,10 +73,10 @@ final class PendingProposals<R> {
     record Own<R>(List<Command<R>> callers, long bytes, long term) {}
 
     /// Commands that `sender` forwarded, with its proposal id.
-    private record Foreign(MemberId asker, long proposal, List<ByteBuffer> commands) {}
+    private record Foreign(MemberId sender, long proposal, List<ByteBuffer> commands) {}
 
     /// Commands that were forwarded to `leader`, which has not responded yet.
-    private record PassedOn<R>(MemberId leader, long term, long expiry, Own<R> own) {}
+    private record Forwarded<R>(MemberId leader, long term, long expiry, Own<R> own) {}
 
     /// @param link the link to other members
     PendingProposals(
@@ -114,8 +114,8 @@ final class PendingProposals<R> {
     }
 
     /// Prepares an iteration, before the loop drains new proposals.
-    void look() {
-        batcher.look();
+    void poll() {
+        batcher.poll();
     }
 
     /// The time of the next check.
@@ -134,7 +134,7 @@ final class PendingProposals<R> {
     /// [Long#MAX_VALUE] if it is not measured.
     long takeOffered() {
         var since = submittedSince;
-        submittedSince = NOBODY_WAITS;
+        submittedSince = NEVER;
         return since;
     }
 
@@ -150,7 +150,7 @@ final class PendingProposals<R> {
     void proposeTogether(Own<R> proposal, Consumer<Event> core) {
         submitGathered(core);
         if (proposal.term() != 0 && proposal.term() != raft.term()) {
-            fail(proposal.callers(), RefusalExceptions.otherTerm(proposal.term()));
+            fail(proposal.callers(), RefusalExceptions.termMismatch(proposal.term()));
         } else {
             submit(proposal, core);
         }
@@ -161,12 +161,13 @@ final class PendingProposals<R> {
     /// commands were rejected.
     ///
     /// @param core processes events
-    void onPassedOn(MemberId asker, PeerMessage.Proposal message, Consumer<Event> core) {
-        if (!raft.membership().isMember(asker)) {
-            var refusal = new Rejection.NotLeader(null);
-            link.send(asker, new PeerMessage.ProposalRejected(message.proposal(), refusal));
-        } else if (isNew(asker, message.proposal())) {
-            foreign.put(++lastProposal, new Foreign(asker, message.proposal(), message.commands()));
+    void onForwarded(MemberId sender, PeerMessage.Proposal message, Consumer<Event> core) {
+        if (!raft.membership().isMember(sender)) {
+            var rejection = new Rejection.NotLeader(null);
+            link.send(sender, new PeerMessage.ProposalRejected(message.proposal(), rejection));
+        } else if (isNew(sender, message.proposal())) {
+            foreign.put(
+                    ++lastProposal, new Foreign(sender, message.proposal(), message.commands()));
             submit(
                     new Event.Proposed(
                             lastProposal, message.count(), message.commandBytes(), message.term()),
@@ -176,11 +177,11 @@ final class PendingProposals<R> {
 
     /// A duplicated message must be appended only once. Only each member's latest proposals are
     /// remembered, because an older duplicate has an earlier term and is rejected for that reason.
-    private boolean isNew(MemberId asker, long proposal) {
-        if (!seen.containsKey(asker)) {
+    private boolean isNew(MemberId sender, long proposal) {
+        if (!seen.containsKey(sender)) {
             seen.keySet().retainAll(raft.membership().members());
         }
-        var known = seen.computeIfAbsent(asker, _ -> new LinkedHashSet<>());
+        var known = seen.computeIfAbsent(sender, _ -> new LinkedHashSet<>());
         if (!known.add(proposal)) {
             return false;
         }
@@ -195,7 +196,7 @@ final class PendingProposals<R> {
     ///
     /// @param core processes events
     long flush(long now, Consumer<Event> core) {
-        if (gatheredSince == NOBODY_WAITS && !gathered.isEmpty()) {
+        if (gatheredSince == NEVER && !gathered.isEmpty()) {
             gatheredSince = now;
         }
         var since = Math.min(now, gatheredSince);
@@ -206,14 +207,14 @@ final class PendingProposals<R> {
     }
 
     private void submitGathered(Consumer<Event> core) {
-        gatheredSince = NOBODY_WAITS;
+        gatheredSince = NEVER;
         if (!gathered.isEmpty()) {
             split(gathered, setup.limits()).forEach(proposal -> submit(proposal, core));
             gathered.clear();
             gatheredBytes = 0;
         }
         submittedSince = Math.min(submittedSince, offeredSince);
-        offeredSince = NOBODY_WAITS;
+        offeredSince = NEVER;
     }
 
     /// Combines commands into as few proposals as possible. Each must fit into one message, because
@@ -250,7 +251,7 @@ final class PendingProposals<R> {
         if (EventLoop.isRemoved(raft)) {
             onRemoved(proposed.proposal());
         } else if (unapplied.bytes(applier.appliedIndex()) > limit) {
-            onRefuse(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
+            onReject(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
         } else {
             core.accept(proposed);
         }
@@ -263,7 +264,7 @@ final class PendingProposals<R> {
         if (mine != null) {
             fail(mine.callers(), RefusalExceptions.removed());
         } else {
-            onRefuse(proposal, new Rejection.NotLeader(null));
+            onReject(proposal, new Rejection.NotLeader(null));
         }
     }
 
@@ -285,7 +286,7 @@ final class PendingProposals<R> {
         if (theirs == null) {
             throw new IllegalStateException("an unknown proposal was accepted");
         }
-        link.send(theirs.asker(), new PeerMessage.ProposalAccepted(theirs.proposal(), first));
+        link.send(theirs.sender(), new PeerMessage.ProposalAccepted(theirs.proposal(), first));
         return entries(first, theirs.commands(), command -> command);
     }
 
@@ -299,14 +300,14 @@ final class PendingProposals<R> {
         return List.of(entries);
     }
 
-    void onRefuse(long proposal, Rejection reason) {
+    void onReject(long proposal, Rejection reason) {
         var mine = own.remove(proposal);
         if (mine != null) {
             fail(mine.callers(), RefusalExceptions.asException(reason));
         }
         var theirs = foreign.remove(proposal);
         if (theirs != null) {
-            link.send(theirs.asker(), new PeerMessage.ProposalRejected(theirs.proposal(), reason));
+            link.send(theirs.sender(), new PeerMessage.ProposalRejected(theirs.proposal(), reason));
         }
     }
 
@@ -316,48 +317,49 @@ final class PendingProposals<R> {
         if (mine == null) {
             throw new IllegalStateException("an unknown proposal was forwarded");
         }
-        var limit = tooManyPassedOn(mine);
+        var limit = checkForwardingLimits(mine);
         if (limit != null) {
             fail(mine.callers(), RefusalExceptions.asException(limit));
             return;
         }
-        passedOn.put(proposal, new PassedOn<>(leader, term, expiry, mine));
-        entriesPassedOn += mine.callers().size();
-        bytesPassedOn += mine.bytes();
+        forwarded.put(proposal, new Forwarded<>(leader, term, expiry, mine));
+        forwardedEntries += mine.callers().size();
+        forwardedBytes += mine.bytes();
         var commands = mine.callers().stream().map(Command::command).toList();
         link.send(leader, new PeerMessage.Proposal(proposal, term, commands));
     }
 
     /// The leader has appended commands of local callers.
     void onAccepted(PeerMessage.ProposalAccepted message) {
-        var mine = passedOn.remove(message.proposal());
+        var mine = forwarded.remove(message.proposal());
         if (mine != null) {
             settle(mine.own());
             applier.expect(message.first(), mine.own().callers());
         }
     }
 
-    void onRefused(PeerMessage.ProposalRejected message) {
-        var mine = passedOn.remove(message.proposal());
+    void onRejected(PeerMessage.ProposalRejected message) {
+        var mine = forwarded.remove(message.proposal());
         if (mine == null) {
             return;
         }
         settle(mine.own());
-        var isOtherTerm = mine.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
+        var isTermMismatch =
+                mine.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
         fail(
                 mine.own().callers(),
-                isOtherTerm
-                        ? RefusalExceptions.otherTerm(mine.own().term())
+                isTermMismatch
+                        ? RefusalExceptions.termMismatch(mine.own().term())
                         : RefusalExceptions.asException(message.reason()));
     }
 
     /// Rejects commands that the leader would reject anyway.
-    private @Nullable Rejection tooManyPassedOn(Own<R> mine) {
-        if (entriesPassedOn + mine.callers().size() > setup.limits().uncommittedEntriesMax()) {
+    private @Nullable Rejection checkForwardingLimits(Own<R> mine) {
+        if (forwardedEntries + mine.callers().size() > setup.limits().uncommittedEntriesMax()) {
             return new Rejection.TooManyUncommitted(setup.limits().uncommittedEntriesMax());
         }
-        if (bytesPassedOn > 0
-                && bytesPassedOn + mine.bytes() > setup.limits().uncommittedBytesMax()) {
+        if (forwardedBytes > 0
+                && forwardedBytes + mine.bytes() > setup.limits().uncommittedBytesMax()) {
             return new Rejection.TooManyUncommittedBytes(setup.limits().uncommittedBytesMax());
         }
         return null;
@@ -365,14 +367,14 @@ final class PendingProposals<R> {
 
     /// The leader has responded to these commands, or never will.
     private void settle(Own<R> mine) {
-        entriesPassedOn -= mine.callers().size();
-        bytesPassedOn -= mine.bytes();
+        forwardedEntries -= mine.callers().size();
+        forwardedBytes -= mine.bytes();
     }
 
     /// Fails forwarded commands that have timed out, or that were sent to the leader of an earlier
     /// term.
     void giveUp(long now) {
-        if (!passedOn.isEmpty()) {
+        if (!forwarded.isEmpty()) {
             var term = raft.term();
             failIf(waiting -> waiting.term() < term || waiting.expiry() <= now);
         }
@@ -383,10 +385,11 @@ final class PendingProposals<R> {
         failIf(waiting -> waiting.leader().equals(member));
     }
 
-    private void failIf(Predicate<PassedOn<R>> isHopeless) {
-        passedOn.values()
+    private void failIf(Predicate<Forwarded<R>> shouldFail) {
+        forwarded
+                .values()
                 .removeIf(waiting -> {
-                    if (isHopeless.test(waiting)) {
+                    if (shouldFail.test(waiting)) {
                         settle(waiting.own());
                         fail(
                                 waiting.own().callers(),
@@ -400,15 +403,15 @@ final class PendingProposals<R> {
                 });
     }
 
-    void refuseAll(RaftException.Stopped unproposed, RaftException.Stopped unanswered) {
+    void failAll(RaftException.Stopped unproposed, RaftException.Stopped inDoubt) {
         gathered.forEach(caller -> caller.fail(unproposed));
         own.values().forEach(mine -> fail(mine.callers(), unproposed));
-        passedOn.values().forEach(mine -> fail(mine.own().callers(), unanswered));
+        forwarded.values().forEach(mine -> fail(mine.own().callers(), inDoubt));
         own.clear();
-        passedOn.clear();
+        forwarded.clear();
     }
 
     private void fail(List<Command<R>> callers, RaftException reason) {
-        replies.refuse(callers, reason);
+        replies.reject(callers, reason);
     }
 }

@@ -33,7 +33,7 @@ final class ProposalBatcher {
 
     private long idleSince;
     private boolean isDiskBusy;
-    private boolean isRoundUnderWay;
+    private boolean isRoundInFlight;
 
     ProposalBatcher(Raft raft, Limits limits, DiskWriter writer, Applier<?> applier) {
         this.raft = raft;
@@ -60,13 +60,13 @@ final class ProposalBatcher {
 
     /// Checks which batches are in flight. Called before the loop drains new proposals, so that
     /// they include those of callers whose previous command just completed.
-    void look() {
+    void poll() {
         isDiskBusy = !writer.isIdle();
-        isRoundUnderWay = isAnyUnanswered();
+        isRoundInFlight = isAnyPending();
     }
 
-    private boolean isAnyUnanswered() {
-        return applier.answeredIndex() < raft.lastEntry().index();
+    private boolean isAnyPending() {
+        return applier.completedIndex() < raft.lastEntry().index();
     }
 
     /// Whether this many proposals, with `bytes` in total, should wait at time `now`. Call it in
@@ -88,7 +88,7 @@ final class ProposalBatcher {
             }
             until = waitUntil(now, isSmall);
             if (now < until) {
-                hush(now, isSmall);
+                suppressWakeUps(now, isSmall);
                 return true;
             }
         }
@@ -105,14 +105,14 @@ final class ProposalBatcher {
             return since + DISK_NANOS_MAX;
         }
         idleSince = Math.min(idleSince, now);
-        return isRoundUnderWay && isSmall ? idleSince + ROUND_NANOS_MAX : now;
+        return isRoundInFlight && isSmall ? idleSince + ROUND_NANOS_MAX : now;
     }
 
     /// From now on the apply lane wakes the event loop. If it has just finished, the event loop
     /// polls again immediately.
-    private void hush(long now, boolean isSmall) {
+    private void suppressWakeUps(long now, boolean isSmall) {
         isQuiet = isSmall;
-        if (isSmall && isRoundUnderWay && !isAnyUnanswered()) {
+        if (isSmall && isRoundInFlight && !isAnyPending()) {
             until = now;
         }
     }

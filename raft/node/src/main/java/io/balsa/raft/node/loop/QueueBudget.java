@@ -37,27 +37,27 @@ public final class QueueBudget {
     /// Adds `items` items with `size` bytes in total. Returns the exceeded limit, or null on
     /// success. An item larger than the byte limit is accepted if nothing else is queued.
     @Nullable
-    public Limit add(int pieces, long size) {
-        var more = packed(pieces, size);
+    public Limit add(int itemCount, long size) {
+        var more = packed(itemCount, size);
         var before = packed.getAndAdd(more);
         var bytesBefore = before & BYTES_MASK;
-        Limit inTheWay = null;
-        if ((before >>> BYTES_BITS) + pieces > count.value()) {
-            inTheWay = count;
+        Limit exceeded = null;
+        if ((before >>> BYTES_BITS) + itemCount > count.value()) {
+            exceeded = count;
         } else if (bytesBefore > 0 && bytesBefore + size > bytes.value()) {
-            inTheWay = bytes;
+            exceeded = bytes;
         }
-        if (inTheWay != null) {
+        if (exceeded != null) {
             packed.getAndAdd(-more);
         }
-        return inTheWay;
+        return exceeded;
     }
 
-    public void remove(int pieces, long size) {
-        packed.getAndAdd(-packed(pieces, size));
+    public void remove(int itemCount, long size) {
+        packed.getAndAdd(-packed(itemCount, size));
     }
 
-    private static long packed(int pieces, long size) {
-        return ((long) pieces << BYTES_BITS) + size;
+    private static long packed(int itemCount, long size) {
+        return ((long) itemCount << BYTES_BITS) + size;
     }
 }

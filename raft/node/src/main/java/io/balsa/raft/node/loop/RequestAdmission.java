@@ -40,15 +40,15 @@ public final class RequestAdmission<R> {
     public CompletableFuture<Applied<R>> propose(ByteBuffer command, RequestOptions options) {
         var tooLarge = tooLarge(command);
         if (tooLarge != null) {
-            return CompletableFuture.failedFuture(refused(tooLarge, 1));
+            return CompletableFuture.failedFuture(rejected(tooLarge, 1));
         }
-        var answer = new CompletableFuture<Applied<R>>();
-        var pending = new Command<R>(taken(command, options), answer, expiry(options));
+        var future = new CompletableFuture<Applied<R>>();
+        var pending = new Command<R>(taken(command, options), future, expiry(options));
         var limit = inbox.offer(item(pending, options));
         if (limit != null) {
-            pending.fail(refused(limit.exceeded(), 1));
+            pending.fail(rejected(limit.exceeded(), 1));
         }
-        return answer;
+        return future;
     }
 
     /// A copy of the command, so that the caller can reuse the buffer.
@@ -68,47 +68,47 @@ public final class RequestAdmission<R> {
 
     public List<CompletableFuture<Applied<R>>> proposeAll(
             List<ByteBuffer> commands, RequestOptions options) {
-        var answers = new ArrayList<CompletableFuture<Applied<R>>>(commands.size());
-        commands.forEach(_ -> answers.add(new CompletableFuture<>()));
-        RaftException refusal = tooLarge(commands);
-        if (refusal == null && !commands.isEmpty()) {
-            var limit = inbox.offer(together(commands, answers, options));
-            refusal = limit == null ? null : limit.exceeded();
+        var futures = new ArrayList<CompletableFuture<Applied<R>>>(commands.size());
+        commands.forEach(_ -> futures.add(new CompletableFuture<>()));
+        RaftException rejection = tooLarge(commands);
+        if (rejection == null && !commands.isEmpty()) {
+            var limit = inbox.offer(batchOf(commands, futures, options));
+            rejection = limit == null ? null : limit.exceeded();
         }
-        if (refusal != null) {
-            var reason = refused(refusal, commands.size());
-            answers.forEach(answer -> answer.completeExceptionally(reason));
+        if (rejection != null) {
+            var reason = rejected(rejection, commands.size());
+            futures.forEach(future -> future.completeExceptionally(reason));
         }
-        return answers;
+        return futures;
     }
 
-    private Inbox.Item<R> together(
+    private Inbox.Item<R> batchOf(
             List<ByteBuffer> commands,
-            List<CompletableFuture<Applied<R>>> answers,
+            List<CompletableFuture<Applied<R>>> futures,
             RequestOptions options) {
         var expiry = expiry(options);
         var callers = new ArrayList<Command<R>>(commands.size());
         var bytes = 0L;
-        for (var answer : answers) {
+        for (var future : futures) {
             var command = taken(commands.get(callers.size()), options);
-            callers.add(new Command<>(command, answer, expiry));
+            callers.add(new Command<>(command, future, expiry));
             bytes += command.remaining();
         }
         return new Inbox.Item.ProposeAll<>(List.copyOf(callers), bytes, options.term());
     }
 
     public boolean submit(ByteBuffer command) {
-        RaftException refusal = tooLarge(command);
-        if (refusal == null) {
+        RaftException rejection = tooLarge(command);
+        if (rejection == null) {
             var taken = taken(command, RequestOptions.DEFAULT);
             var pending = new Command<R>(taken, null, Long.MAX_VALUE);
             var limit = inbox.offer(new Inbox.Item.Propose<>(pending));
-            refusal = limit == null ? null : limit.exceeded();
+            rejection = limit == null ? null : limit.exceeded();
         }
-        if (refusal != null) {
-            counterRecorder.refused(refusal, 1);
+        if (rejection != null) {
+            counterRecorder.rejected(rejection, 1);
         }
-        return refusal == null && !inbox.isClosed();
+        return rejection == null && !inbox.isClosed();
     }
 
     private RaftException.@Nullable TooLarge tooLarge(ByteBuffer command) {
@@ -145,50 +145,50 @@ public final class RequestAdmission<R> {
     }
 
     public <T> CompletableFuture<T> read(
-            Consistency consistency, Supplier<T> question, RequestOptions options) {
-        var answer = new CompletableFuture<T>();
-        var query = new PendingRequest.Read<>(question, answer, expiry(options), options.reader());
+            Consistency consistency, Supplier<T> query, RequestOptions options) {
+        var future = new CompletableFuture<T>();
+        var read = new PendingRequest.Read<>(query, future, expiry(options), options.reader());
         var limit = reads.add(1, 0);
         if (limit != null) {
-            query.fail(refused(limit.exceeded(), 1));
-            return answer;
+            read.fail(rejected(limit.exceeded(), 1));
+            return future;
         }
-        var _ = answer.whenComplete((_, _) -> reads.remove(1, 0));
+        var _ = future.whenComplete((_, _) -> reads.remove(1, 0));
         switch (consistency) {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
-                runningMember.ask(query);
+                runningMember.read(read);
                 if (options.timeoutNanos() > 0) { // ApplyMonitor enforces the default timeout.
-                    inbox.put(new Inbox.Item.ExpireLater<>(query));
+                    inbox.put(new Inbox.Item.ExpireLater<>(read));
                 }
             }
             case LINEARIZABLE -> {
                 counterRecorder.count(RaftCounter.READS_LINEARIZABLE);
-                ask(query, false);
+                enqueue(read, false);
             }
             case LEASE -> {
                 counterRecorder.count(RaftCounter.READS_LEASE);
-                ask(query, true);
+                enqueue(read, true);
             }
         }
-        return answer;
+        return future;
     }
 
-    private void ask(PendingRequest.Read<?> query, boolean lease) {
-        var limit = inbox.offer(new Inbox.Item.Read<>(query, lease));
+    private void enqueue(PendingRequest.Read<?> read, boolean lease) {
+        var limit = inbox.offer(new Inbox.Item.Read<>(read, lease));
         if (limit != null) {
-            query.fail(refused(limit.exceeded(), 1));
+            read.fail(rejected(limit.exceeded(), 1));
         }
     }
 
-    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> question) {
+    public <T> CompletableFuture<LocalRead<T>> readLocal(Supplier<T> query) {
         return read(
                 Consistency.LOCAL,
                 () -> {
-                    var answer = question.get();
+                    var result = query.get();
                     var state = runningMember.state();
                     return new LocalRead<>(
-                            answer,
+                            result,
                             state.appliedIndex(),
                             state.commitIndex(),
                             state.leaderContactAgeNanos());
@@ -196,14 +196,14 @@ public final class RequestAdmission<R> {
                 RequestOptions.DEFAULT);
     }
 
-    private <E extends RaftException> E refused(E reason, int requests) {
-        counterRecorder.refused(reason, requests);
+    private <E extends RaftException> E rejected(E reason, int requests) {
+        counterRecorder.rejected(reason, requests);
         return reason;
     }
 
     private long expiry(RequestOptions options) {
-        var patience =
+        var timeout =
                 options.timeoutNanos() == 0 ? limits.requestTimeoutNanos() : options.timeoutNanos();
-        return patience == Long.MAX_VALUE ? patience : Nanos.after(runningMember.now(), patience);
+        return timeout == Long.MAX_VALUE ? timeout : Nanos.after(runningMember.now(), timeout);
     }
 }

@@ -32,7 +32,7 @@ final class RequestTimeouts {
         }
         if (requests.size() >= sweepAt || bytesSinceSweep >= SWEEP_BYTES) {
             bytesSinceSweep = 0;
-            requests.removeIf(PendingRequest::isAnswered);
+            requests.removeIf(PendingRequest::isDone);
             sweepAt = Math.max(SWEEP_MIN, 2 * requests.size());
         }
         requests.add(request);
@@ -45,16 +45,16 @@ final class RequestTimeouts {
     void expire(long now) {
         while (!requests.isEmpty() && requests.peek().expiry() <= now) {
             var late = requests.remove();
-            if (!late.isAnswered()) {
-                replies.give(late::expire);
+            if (!late.isDone()) {
+                replies.complete(late::expire);
             }
         }
     }
 
     /// Fails all pending requests.
-    void refuseAll(RaftException reason) {
-        requests.removeIf(PendingRequest::isAnswered);
-        replies.refuse(List.copyOf(requests), reason);
+    void failAll(RaftException reason) {
+        requests.removeIf(PendingRequest::isDone);
+        replies.reject(List.copyOf(requests), reason);
         requests.clear();
     }
 

@@ -107,7 +107,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             }
             var last = log.lastEntry();
             if (last.term() > ballot.term()) {
-                throw damage(
+                throw corruption(
                         "the ballot has term %d, but the log ends with entry %s"
                                 .formatted(ballot.term(), last),
                         REMEDY);
@@ -124,7 +124,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
                                 .formatted(base));
             }
             if (contradict(base, snapshot)) {
-                throw damage(
+                throw corruption(
                         ("the log starts after entry %s, but the newest snapshot ends with"
                                         + " entry %s: they cannot both have been committed")
                                 .formatted(base, snapshot),
@@ -135,7 +135,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         /// Entries in the snapshot need not be in the log: the state machine is restored from it.
         private void checkCovered() throws CorruptLogException {
             if (contradict(applied, snapshot)) {
-                throw damage(
+                throw corruption(
                         ("the state machine has applied entry %s, but the newest snapshot"
                                         + " ends with entry %s: they cannot both have been committed")
                                 .formatted(applied, snapshot),
@@ -148,13 +148,13 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkInLog() throws CorruptLogException {
             if (!holds(log, applied)) {
                 var there = applied.index() > log.lastIndex() ? "ends with" : "holds";
-                throw damage(
+                throw corruption(
                         "the state machine has applied entry %s, but the log %s entry %s"
                                 .formatted(applied, there, lastUpTo(applied.index())),
                         MACHINE_REMEDY);
             }
             if (!holds(log, snapshot)) {
-                throw damage(
+                throw corruption(
                         ("the state machine has applied entry %s, which the log holds, but"
                                         + " the newest snapshot ends with entry %s, which the log does not"
                                         + " hold")
@@ -182,7 +182,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
                     : earlier.term() > later.term();
         }
 
-        private static CorruptLogException damage(String what, String remedy) {
+        private static CorruptLogException corruption(String what, String remedy) {
             return new CorruptLogException(what + remedy);
         }
     }

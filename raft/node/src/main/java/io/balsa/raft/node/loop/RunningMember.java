@@ -55,7 +55,7 @@ public final class RunningMember<R> {
     private final Lane loopLane;
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private final CompletableFuture<Throwable> toldFailure = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> reportedFailure = new CompletableFuture<>();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
     private volatile boolean isListening;
@@ -67,7 +67,9 @@ public final class RunningMember<R> {
                 new NodeMetrics(setup.member(), environment.runtime()::now, environment.observer());
         inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop);
         var restoredState = RestoredState.of(setup);
-        var link = metrics.counting(environment.transport().join(setup.group(), new Ear()));
+        var link =
+                metrics.counting(
+                        environment.transport().join(setup.group(), new MessageReceiver()));
         var snapshots = snapshots(restoredState);
         var applier = new Applier<>(setup, restoredState.state(), snapshots, this::fail);
         var divergence =
@@ -90,7 +92,7 @@ public final class RunningMember<R> {
                                         this::report,
                                         applier::considerSnapshot));
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
-        loopLane = environment.runtime().nonBlockingLane("loop", this::turn);
+        loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
     }
 
@@ -195,8 +197,8 @@ public final class RunningMember<R> {
     }
 
     /// Reads the current state of the state machine.
-    void ask(PendingRequest.Read<?> query) {
-        lanes.applier().ask(0, List.of(query));
+    void read(PendingRequest.Read<?> query) {
+        lanes.applier().read(0, List.of(query));
         if (lanes.applier().hasWork()) {
             lanes.applier().wake();
         }
@@ -215,8 +217,8 @@ public final class RunningMember<R> {
         return loop.isGathering();
     }
 
-    private void turn() {
-        loopLane.wakeAt(loop.turn());
+    private void runIteration() {
+        loopLane.wakeAt(loop.runIteration());
         if (loop.isGathering() ? inbox.isCutShort() : !inbox.isEmpty()) {
             loopLane.wake();
         }
@@ -232,7 +234,7 @@ public final class RunningMember<R> {
         }
         metrics.counterRecorder()
                 .count(RaftCounter.ENTRIES_APPLIED, lanes.applier().takeAppliedCommands());
-        if (loop.statePublisher().isFollowed() || loop.awaitsAnswers()) {
+        if (loop.statePublisher().isFollowed() || loop.awaitsApply()) {
             loopLane.wake();
         }
     }
@@ -244,14 +246,14 @@ public final class RunningMember<R> {
     }
 
     public CompletableFuture<Throwable> failure() {
-        return toldFailure;
+        return reportedFailure;
     }
 
     private void fail(Throwable reason) {
         try {
             if (failure.compareAndSet(null, reason)) {
                 // Reported before it is logged, because logging may hang.
-                toldFailure.complete(reason);
+                reportedFailure.complete(reason);
                 logEnd(reason);
             }
         } finally {
@@ -277,13 +279,13 @@ public final class RunningMember<R> {
             return;
         }
         loopLane.close();
-        var never = stopped(false);
-        var perhaps = stopped(true);
-        inbox.close(never);
-        loop.refuseAll(never, perhaps);
-        var hasWritten = closeLanes(perhaps);
+        var notApplied = stopped(false);
+        var maybeApplied = stopped(true);
+        inbox.close(notApplied);
+        loop.failAll(notApplied, maybeApplied);
+        var hasWritten = closeLanes(maybeApplied);
         lanes.link().close();
-        lanes.applier().refuseAll(perhaps, never);
+        lanes.applier().failAll(maybeApplied, notApplied);
         if (hasWritten) {
             closeStore();
         }
@@ -298,13 +300,13 @@ public final class RunningMember<R> {
 
     /// A callback on the apply lane may be blocked on a future of this member. Fail those futures
     /// after a delay, so that the lane can stop.
-    private boolean closeLanes(RaftException.Stopped perhaps) {
+    private boolean closeLanes(RaftException.Stopped maybeApplied) {
         var isClosed = new CompletableFuture<Boolean>();
         var _ =
-                isClosed.completeOnTimeout(false, 2 * Lanes.LAST_ANSWERS_NANOS, NANOSECONDS)
+                isClosed.completeOnTimeout(false, 2 * Lanes.APPLY_GRACE_NANOS, NANOSECONDS)
                         .thenAccept(inTime -> {
                             if (!inTime) {
-                                loop.refuseUnanswered(perhaps);
+                                loop.failInFlight(maybeApplied);
                             }
                         });
         var hasWritten = lanes.close(setup.environment().runtime());
@@ -350,7 +352,7 @@ public final class RunningMember<R> {
     }
 
     /// Receives messages, on transport threads.
-    private final class Ear implements Transport.Receiver {
+    private final class MessageReceiver implements Transport.Receiver {
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
             if (!isListening) {
@@ -361,9 +363,9 @@ public final class RunningMember<R> {
                         .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
             } else if (message instanceof PeerMessage.SnapshotChunk
                     || message instanceof PeerMessage.SnapshotAck) {
-                lanes.hearOfSnapshot(from, message);
+                lanes.onSnapshotMessage(from, message);
             } else if (message instanceof PeerMessage.AppliedDigest digest) {
-                lanes.hearOfDigest(from, digest);
+                lanes.onDigest(from, digest);
             } else if (inbox.offerMessage(from, message)) {
                 metrics.counterRecorder().count(RaftCounter.MESSAGES_RECEIVED);
             } else {
@@ -373,8 +375,8 @@ public final class RunningMember<R> {
 
         /// A chunk of a later term would make the receiver ignore all leaders before that term.
         private boolean isOfLeader(MemberId from, PeerMessage.SnapshotChunk chunk) {
-            var present = state();
-            return from.equals(present.leader()) && chunk.term() <= present.term();
+            var current = state();
+            return from.equals(current.leader()) && chunk.term() <= current.term();
         }
 
         @Override

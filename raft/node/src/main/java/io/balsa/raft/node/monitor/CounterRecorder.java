@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.LongAdder;
 /// Counts what a member does, on all of its lanes.
 public final class CounterRecorder {
     private final EnumMap<RaftCounter, LongAdder> counts = new EnumMap<>(RaftCounter.class);
-    private final Map<String, LongAdder> refusals = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> rejections = new ConcurrentHashMap<>();
 
     /// The limits that can reject requests. Registered up front, so that each metric exists before
     /// its first rejection.
@@ -33,7 +33,7 @@ public final class CounterRecorder {
                     "waitingReadsMax");
 
     public CounterRecorder() {
-        LIMITS.forEach(limit -> refusals.put(limit, new LongAdder()));
+        LIMITS.forEach(limit -> rejections.put(limit, new LongAdder()));
         for (var counter : RaftCounter.values()) {
             counts.put(counter, new LongAdder());
         }
@@ -52,7 +52,7 @@ public final class CounterRecorder {
     }
 
     /// Counts `requests` that failed for `reason`, if that is a limit.
-    public void refused(RaftException reason, int requests) {
+    public void rejected(RaftException reason, int requests) {
         var limit =
                 switch (reason) {
                     case RaftException.Overloaded overloaded -> overloaded.limit();
@@ -68,7 +68,7 @@ public final class CounterRecorder {
                             "";
                 };
         if (!limit.isEmpty()) {
-            refusals.computeIfAbsent(limit, _ -> new LongAdder()).add(requests);
+            rejections.computeIfAbsent(limit, _ -> new LongAdder()).add(requests);
         }
     }
 
@@ -77,8 +77,8 @@ public final class CounterRecorder {
         for (var counter : RaftCounter.values()) {
             counted.put(counter, adder(counter).sum());
         }
-        var refused = new TreeMap<String, Long>();
-        refusals.forEach((limit, times) -> refused.put(limit, times.sum()));
-        return new RaftCounters(counted, refused);
+        var rejected = new TreeMap<String, Long>();
+        rejections.forEach((limit, times) -> rejected.put(limit, times.sum()));
+        return new RaftCounters(counted, rejected);
     }
 }

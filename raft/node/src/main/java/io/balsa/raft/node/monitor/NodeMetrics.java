@@ -26,7 +26,7 @@ public final class NodeMetrics {
     private final LongSupplier clock;
     private final Observer observer;
     private boolean isCandidate;
-    private long stoodInTerm;
+    private long campaignTerm;
 
     /// @param clock the member's clock, in nanoseconds
     public NodeMetrics(MemberId self, LongSupplier clock, Observer observer) {
@@ -98,10 +98,10 @@ public final class NodeMetrics {
 
     /// A ballot may be written again in the same term, because it contains more than the vote.
     private void onOwnVote(long term) {
-        if (term == stoodInTerm) {
+        if (term == campaignTerm) {
             return;
         }
-        stoodInTerm = term;
+        campaignTerm = term;
         if (isCandidate) {
             counterRecorder.count(RaftCounter.ELECTIONS_LOST);
         }
@@ -121,12 +121,12 @@ public final class NodeMetrics {
     }
 
     /// The iteration that began at `now` ends with `state`.
-    public void onTurn(RaftState state, StageTimer.Batch batch, long now) {
+    public void onIteration(RaftState state, StageTimer.Batch batch, long now) {
         if (isCandidate && state.role() instanceof Role.Follower) {
             isCandidate = false;
             counterRecorder.count(RaftCounter.ELECTIONS_LOST);
         }
-        stages.onTurn(state, state.role() instanceof Role.Leader, batch, now);
+        stages.onIteration(state, state.role() instanceof Role.Leader, batch, now);
     }
 
     private final class CountedLink implements Transport.Link {

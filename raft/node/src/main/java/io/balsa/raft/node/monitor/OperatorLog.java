@@ -27,14 +27,14 @@ public final class OperatorLog {
     private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
 
     /// The minimum interval between warnings about possibly forged messages.
-    private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long WARN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final MemberId self;
     private final long timeoutNanos;
     private final Logger log;
     private final UnprovenVoterWarnings unprovenVoters;
-    private boolean isForgeryTold;
-    private long forgeryToldAt;
+    private boolean isForgeryLogged;
+    private long forgeryLoggedAt;
 
     public OperatorLog(MemberId self, Timing timing) {
         this(self, timing, LOG);
@@ -67,7 +67,7 @@ public final class OperatorLog {
                     self);
         }
         if (before.logTrust() != after.logTrust()) {
-            onCredit(before.logTrust(), after.logTrust());
+            onLogTrust(before.logTrust(), after.logTrust());
         }
     }
 
@@ -122,7 +122,7 @@ public final class OperatorLog {
                 : Math.max(0, now - heardAt) / 1_000_000 + " ms ago";
     }
 
-    private void onCredit(LogTrust before, LogTrust after) {
+    private void onLogTrust(LogTrust before, LogTrust after) {
         if (after == LogTrust.ISOLATED) {
             log.warn(
                     "member {} was isolated by its leader: it lost entries that it"
@@ -151,11 +151,11 @@ public final class OperatorLog {
 
     /// A message with an impossible term was ignored. Logged at most once a minute.
     public void onImplausibleTerm(MemberId from, long theirs, long own, long now) {
-        if (isForgeryTold && now - forgeryToldAt < SILENCE_NANOS) {
+        if (isForgeryLogged && now - forgeryLoggedAt < WARN_INTERVAL_NANOS) {
             return;
         }
-        isForgeryTold = true;
-        forgeryToldAt = now;
+        isForgeryLogged = true;
+        forgeryLoggedAt = now;
         log.warn(
                 "ignored a message that claims to be from member {}: its term is"
                         + " {}, this member's is {}, and elections cannot explain the gap."

@@ -68,7 +68,7 @@ public final class StageTimer {
     // ---- On the event loop ----
 
     /// Ends the iteration that began at `now`, in which this leader appended `batch`.
-    void onTurn(RaftState state, boolean isLeader, Batch batch, long now) {
+    void onIteration(RaftState state, boolean isLeader, Batch batch, long now) {
         if (!isOn || !isLeader || state.term() != markedTerm) {
             marks.values().forEach(ArrayDeque::clear);
             markedTerm = isOn && isLeader ? state.term() : 0;

@@ -21,7 +21,7 @@ final class UnprovenVoterWarnings {
     private final long timeoutNanos;
     private final Logger log;
     private final SortedMap<MemberId, Long> missedSince = new TreeMap<>();
-    private final SortedSet<MemberId> told = new TreeSet<>();
+    private final SortedSet<MemberId> warned = new TreeSet<>();
 
     UnprovenVoterWarnings(MemberId self, long timeoutNanos, Logger log) {
         this.self = self;
@@ -40,12 +40,12 @@ final class UnprovenVoterWarnings {
             }
         });
         missedSince.keySet().retainAll(followers.keySet());
-        told.retainAll(followers.keySet());
+        warned.retainAll(followers.keySet());
     }
 
     private void onCounts(MemberId member) {
         missedSince.remove(member);
-        if (told.remove(member)) {
+        if (warned.remove(member)) {
             log.info(
                     "member {}, the leader: member {} counts toward the quorum again",
                     self,
@@ -55,7 +55,7 @@ final class UnprovenVoterWarnings {
 
     private void onMissed(MemberId member, FollowerProgress progress, long now) {
         var since = missedSince.computeIfAbsent(member, _ -> now);
-        if (now - since >= timeoutNanos && told.add(member)) {
+        if (now - since >= timeoutNanos && warned.add(member)) {
             log.warn(
                     "member {}, the leader: member {} does not count toward the" + " quorum: {}",
                     self,
@@ -76,6 +76,6 @@ final class UnprovenVoterWarnings {
     /// This member is no longer the leader.
     void onNoLeader() {
         missedSince.clear();
-        told.clear();
+        warned.clear();
     }
 }

@@ -21,7 +21,7 @@ public final class PendingReads {
     private final CallerReplies replies;
     private final List<PendingRequest.Read<?>> gathered = new ArrayList<>();
     private final List<PendingRequest.Read<?>> gatheredForLease = new ArrayList<>();
-    private final Map<Long, List<PendingRequest.Read<?>>> asked = new HashMap<>();
+    private final Map<Long, List<PendingRequest.Read<?>>> submitted = new HashMap<>();
     private long lastRead;
 
     public PendingReads(Applier<?> applier, CallerReplies replies) {
@@ -54,7 +54,7 @@ public final class PendingReads {
         if (queries.isEmpty()) {
             return;
         }
-        asked.put(++lastRead, List.copyOf(queries));
+        submitted.put(++lastRead, List.copyOf(queries));
         queries.clear();
         if (isRemoved) {
             fail(lastRead, RefusalExceptions.removed());
@@ -64,27 +64,27 @@ public final class PendingReads {
     }
 
     public void onReadAt(long read, long index) {
-        var queries = asked.remove(read);
+        var queries = submitted.remove(read);
         if (queries != null) {
-            applier.ask(index, queries);
+            applier.read(index, queries);
         }
     }
 
-    public void onRefuse(long read, Rejection reason) {
+    public void onReject(long read, Rejection reason) {
         fail(read, RefusalExceptions.asException(reason));
     }
 
-    private void fail(long read, RaftException refusal) {
-        var queries = asked.remove(read);
+    private void fail(long read, RaftException rejection) {
+        var queries = submitted.remove(read);
         if (queries != null) {
-            replies.refuse(queries, refusal);
+            replies.reject(queries, rejection);
         }
     }
 
-    public void refuseAll(RaftException.Stopped reason) {
+    public void failAll(RaftException.Stopped reason) {
         gathered.forEach(query -> query.fail(reason));
         gatheredForLease.forEach(query -> query.fail(reason));
-        asked.values().forEach(queries -> queries.forEach(query -> query.fail(reason)));
-        asked.clear();
+        submitted.values().forEach(queries -> queries.forEach(query -> query.fail(reason)));
+        submitted.clear();
     }
 }

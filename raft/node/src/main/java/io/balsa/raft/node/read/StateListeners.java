@@ -37,7 +37,7 @@ public final class StateListeners {
     private boolean isClosed;
 
     private interface Listener {
-        void see(RaftState state);
+        void onState(RaftState state);
 
         /// Whether it wants per-entry updates.
         default boolean isDetailed() {
@@ -86,7 +86,7 @@ public final class StateListeners {
                     }
 
                     @Override
-                    public void see(RaftState state) {
+                    public void onState(RaftState state) {
                         if (seen == null || !state.equalsIgnoringTime(seen)) {
                             seen = state;
                             listener.accept(state);
@@ -103,13 +103,13 @@ public final class StateListeners {
                     private @Nullable MemberId leader;
 
                     @Override
-                    public void see(RaftState state) {
-                        var isNews =
+                    public void onState(RaftState state) {
+                        var isChanged =
                                 !Objects.equals(leader, state.leader())
                                         || (leader != null && term != state.term());
                         term = state.term();
                         leader = state.leader();
-                        if (isNews) {
+                        if (isChanged) {
                             listener.accept(state);
                         }
                     }
@@ -122,7 +122,7 @@ public final class StateListeners {
                     private long term;
 
                     @Override
-                    public void see(RaftState state) {
+                    public void onState(RaftState state) {
                         var leads = state.role() instanceof Role.Leader;
                         if (term != 0 && (!leads || state.term() != term)) {
                             end();
@@ -136,9 +136,9 @@ public final class StateListeners {
                     @Override
                     public void end() {
                         if (term != 0) {
-                            var over = term;
+                            var ended = term;
                             term = 0;
-                            listener.onEnd(over);
+                            listener.onEnd(ended);
                         }
                     }
                 });
@@ -169,13 +169,13 @@ public final class StateListeners {
 
     private void run() {
         for (var listener : listeners) {
-            tell(() -> listener.see(latest.get()));
+            notifySafely(() -> listener.onState(latest.get()));
         }
     }
 
-    private static void tell(Runnable news) {
+    private static void notifySafely(Runnable notification) {
         try {
-            news.run();
+            notification.run();
         } catch (RuntimeException e) {
             LOG.error("a state listener failed; it stays subscribed", e);
         }
@@ -187,7 +187,7 @@ public final class StateListeners {
         if (last != null) {
             last.close();
         }
-        listeners.forEach(listener -> tell(listener::end));
+        listeners.forEach(listener -> notifySafely(listener::end));
         listeners.clear();
     }
 }

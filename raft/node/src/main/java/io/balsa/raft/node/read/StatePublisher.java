@@ -190,7 +190,7 @@ public final class StatePublisher {
                 0);
     }
 
-    public void refuseAll(RaftException.Stopped reason) {
-        waits.refuseAll(reason);
+    public void failAll(RaftException.Stopped reason) {
+        waits.failAll(reason);
     }
 }

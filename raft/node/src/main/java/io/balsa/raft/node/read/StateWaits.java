@@ -25,21 +25,22 @@ public final class StateWaits {
             Predicate<RaftState> condition,
             long timeoutNanos,
             long deadline,
-            CompletableFuture<RaftState> answer) {
+            CompletableFuture<RaftState> future) {
 
         /// Checks the state. Returns true if the wait has completed or failed.
-        boolean isOver(RaftState state, long now, CallerReplies replies) {
+        boolean isFinished(RaftState state, long now, CallerReplies replies) {
             try {
-                if (answer.isDone()) {
+                if (future.isDone()) {
                     return true;
                 }
                 if (condition.test(state)) {
-                    replies.give(() -> answer.complete(state));
+                    replies.complete(() -> future.complete(state));
                     return true;
                 }
             } catch (RuntimeException | Error e) {
-                var refusal = e instanceof CompletionException ? e.getCause() : null;
-                replies.give(() -> answer.completeExceptionally(refusal == null ? e : refusal));
+                var rejection = e instanceof CompletionException ? e.getCause() : null;
+                replies.complete(
+                        () -> future.completeExceptionally(rejection == null ? e : rejection));
                 return true;
             }
             if (now < deadline) {
@@ -49,12 +50,12 @@ public final class StateWaits {
                     new RaftException.TimedOut(
                             "timed out after %,.3f s waiting for %s; the last state was %s"
                                     .formatted(timeoutNanos / 1e9, what, state));
-            replies.give(() -> fail(late));
+            replies.complete(() -> fail(late));
             return true;
         }
 
         public void fail(RaftException reason) {
-            answer.completeExceptionally(reason);
+            future.completeExceptionally(reason);
         }
     }
 
@@ -80,7 +81,7 @@ public final class StateWaits {
         for (var wait : before) {
             if (end != null) {
                 wait.fail(end); // An earlier wait has stopped the member.
-            } else if (!wait.isOver(state, now, replies)) {
+            } else if (!wait.isFinished(state, now, replies)) {
                 waiting.add(wait);
             }
         }
@@ -94,7 +95,7 @@ public final class StateWaits {
         return earliest;
     }
 
-    void refuseAll(RaftException.Stopped reason) {
+    void failAll(RaftException.Stopped reason) {
         end = reason;
         waiting.forEach(wait -> wait.fail(reason));
         waiting.clear();

@@ -29,8 +29,8 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        Thread.startVirtualThread(answer);
+    public void callBack(Runnable completion) {
+        Thread.startVirtualThread(completion);
     }
 
     @Override

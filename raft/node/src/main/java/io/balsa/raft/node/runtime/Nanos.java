@@ -15,8 +15,8 @@ public final class Nanos {
     }
 
     /// The time `timeout` after `now`; [Long#MAX_VALUE] for never.
-    public static long after(long now, long patience) {
-        var time = now + patience;
-        return patience > 0 && time < now ? Long.MAX_VALUE : time;
+    public static long after(long now, long timeout) {
+        var time = now + timeout;
+        return timeout > 0 && time < now ? Long.MAX_VALUE : time;
     }
 }

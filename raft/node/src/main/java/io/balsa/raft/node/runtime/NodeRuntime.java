@@ -22,5 +22,5 @@ public interface NodeRuntime {
 
     /// Completes a future on behalf of a lane that must not block. The future's callbacks may be
     /// slow, or block on this member.
-    void callBack(Runnable answer);
+    void callBack(Runnable completion);
 }

@@ -24,8 +24,8 @@ public final class ThreadRuntime implements NodeRuntime {
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        Thread.startVirtualThread(answer);
+    public void callBack(Runnable completion) {
+        Thread.startVirtualThread(completion);
     }
 
     @Override

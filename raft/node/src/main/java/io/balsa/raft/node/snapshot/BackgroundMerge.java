@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
 /// the member cannot cause a crash loop.
 final class BackgroundMerge {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundMerge.class);
-    private static final int TRIES_MAX = 3;
+    private static final int ATTEMPTS_MAX = 3;
     private static final long PAUSE_NANOS = SECONDS.toNanos(1);
     private static final long PAUSE_FACTOR = 10;
 
@@ -129,7 +129,7 @@ final class BackgroundMerge {
 
     private void onFailure(SnapshotMerge.Trigger trigger, long begun, Exception reason) {
         var failure = kind(reason);
-        var isLast = failures + 1 == TRIES_MAX;
+        var isLast = failures + 1 == ATTEMPTS_MAX;
         LOG.atWarn()
                 .addKeyValue("error_key", failure.name())
                 .addKeyValue("trigger", trigger.label())

@@ -25,16 +25,16 @@ final class OutgoingSnapshot implements AutoCloseable {
     /// Whether the receiver has reported its position.
     private boolean isKnown;
 
-    private boolean isAsked;
-    private boolean isSilent;
+    private boolean isProbed;
+    private boolean isUnresponsive;
     private long arrived;
     private long next;
 
     /// The position of the last retransmission, because every later chunk reports the same gap.
-    private long mendedAt = -1;
+    private long resentAt = -1;
 
-    private long movedAt;
-    private int tries;
+    private long progressAt;
+    private int attempts;
 
     OutgoingSnapshot(MemberId to, long term, SnapshotFile file, SnapshotTransferLimits limits) {
         this.to = to;
@@ -61,8 +61,8 @@ final class OutgoingSnapshot implements AutoCloseable {
     }
 
     /// Whether the last attempt timed out.
-    boolean isSilent() {
-        return isSilent;
+    boolean isUnresponsive() {
+        return isUnresponsive;
     }
 
     SnapshotId id() {
@@ -81,55 +81,55 @@ final class OutgoingSnapshot implements AutoCloseable {
     /// The receiver has reported its position. It may have gone back after a restart.
     void onAck(SnapshotAck ack, long now) {
         var isBack = ack.received() < arrived;
-        var isGap = ack.outcome() == SnapshotAck.Outcome.MISSING && ack.received() != mendedAt;
+        var isGap = ack.outcome() == SnapshotAck.Outcome.MISSING && ack.received() != resentAt;
         if (!isKnown || isBack || isGap) {
             next = ack.received();
-            mendedAt = isGap ? ack.received() : mendedAt;
+            resentAt = isGap ? ack.received() : resentAt;
         }
         if (!isKnown || ack.received() != arrived) {
-            movedAt = now;
-            tries = 0;
+            progressAt = now;
+            attempts = 0;
         }
         isKnown = true;
-        isSilent = false;
+        isUnresponsive = false;
         arrived = ack.received();
         next = Math.max(next, arrived);
     }
 
     /// The receiver is responsive again, but all transfer slots are taken. It is probed again
     /// later.
-    void putOff(long now) {
-        movedAt = now;
-        tries = 0;
+    void defer(long now) {
+        progressAt = now;
+        attempts = 0;
     }
 
     /// After a timeout, resends from the receiver's position. Returns false after too many
     /// consecutive timeouts.
-    boolean mend(long now) {
-        if (isWaiting() && now - movedAt >= limits.chunkTimeoutNanos()) {
-            tries++;
-            movedAt = now;
+    boolean retryIfTimedOut(long now) {
+        if (isWaiting() && now - progressAt >= limits.chunkTimeoutNanos()) {
+            attempts++;
+            progressAt = now;
             next = arrived;
-            mendedAt = -1;
-            isAsked = false;
+            resentAt = -1;
+            isProbed = false;
             isKnown = false;
-            isSilent = true;
+            isUnresponsive = true;
         }
-        return tries < limits.attemptsMax();
+        return attempts < limits.attemptsMax();
     }
 
     private boolean isWaiting() {
-        return isAsked && (!isKnown || next > arrived);
+        return isProbed && (!isKnown || next > arrived);
     }
 
     /// When the current attempt times out.
     long deadline() {
-        return isWaiting() ? movedAt + limits.chunkTimeoutNanos() : Long.MAX_VALUE;
+        return isWaiting() ? progressAt + limits.chunkTimeoutNanos() : Long.MAX_VALUE;
     }
 
     /// Whether a chunk or a probe can be sent now.
     boolean isReady() {
-        return !isAsked
+        return !isProbed
                 || (isKnown
                         && next < file.id().bytes()
                         && next + limits.chunkBytes() - arrived <= limits.windowBytes());
@@ -137,13 +137,13 @@ final class OutgoingSnapshot implements AutoCloseable {
 
     /// The next message.
     SnapshotChunk next(long now) throws IOException {
-        if (!isAsked) {
-            isAsked = true;
-            movedAt = now;
+        if (!isProbed) {
+            isProbed = true;
+            progressAt = now;
             return chunk(arrived, NOTHING);
         }
         if (next == arrived) {
-            movedAt = now;
+            progressAt = now;
         }
         var content = ByteBuffer.allocate(limits.chunkBytes());
         file.read(next, content);

@@ -5,34 +5,34 @@ final class RateLimiter {
     private static final double SECOND = 1e9;
 
     private final double bytesPerNano;
-    private final double savedMax;
-    private double saved;
+    private final double capacity;
+    private double tokens;
     private long countedAt;
     private boolean hasBegun;
 
-    RateLimiter(long bytesPerSecond, long savedMax) {
+    RateLimiter(long bytesPerSecond, long capacity) {
         this.bytesPerNano = bytesPerSecond / SECOND;
-        this.savedMax = savedMax;
-        saved = savedMax;
+        this.capacity = capacity;
+        tokens = capacity;
     }
 
     /// Whether something can be sent now. Its size is deducted afterwards, and may overdraw the
     /// bucket.
     boolean isFree(long now) {
         if (hasBegun) {
-            saved = Math.min(savedMax, saved + (now - countedAt) * bytesPerNano);
+            tokens = Math.min(capacity, tokens + (now - countedAt) * bytesPerNano);
         }
         hasBegun = true;
         countedAt = now;
-        return saved > 0;
+        return tokens > 0;
     }
 
     void take(long bytes) {
-        saved -= bytes;
+        tokens -= bytes;
     }
 
     /// When something can be sent.
     long freeAt(long now) {
-        return isFree(now) ? now : now + (long) Math.ceil(-saved / bytesPerNano) + 1;
+        return isFree(now) ? now : now + (long) Math.ceil(-tokens / bytesPerNano) + 1;
     }
 }

@@ -39,10 +39,10 @@ public final class SnapshotBuilder {
     private final SnapshotStore store;
     private final SnapshotPolicy policy;
     private final Consumer<Event> report;
-    private final Queue<CompletableFuture<EntryId>> asked = new ConcurrentLinkedQueue<>();
-    private final AtomicReference<@Nullable Frozen> next = new AtomicReference<>();
+    private final Queue<CompletableFuture<EntryId>> requested = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<@Nullable PendingView> next = new AtomicReference<>();
     private volatile boolean isBuilding;
-    private volatile boolean isTime;
+    private volatile boolean isPeriodElapsed;
     private volatile boolean isStopping;
     private volatile boolean isClosed;
 
@@ -58,7 +58,7 @@ public final class SnapshotBuilder {
     ///
     /// @param isDelta whether the view holds only the changes since the newest snapshot
     /// @param callers the futures of the requests for it
-    private record Frozen(
+    private record PendingView(
             SnapshotMetadata metadata,
             StateView view,
             boolean isDelta,
@@ -76,13 +76,13 @@ public final class SnapshotBuilder {
     }
 
     /// Requests a snapshot. The apply lane must be woken afterwards.
-    public CompletableFuture<EntryId> ask() {
-        var answer = new CompletableFuture<EntryId>();
-        asked.add(answer);
+    public CompletableFuture<EntryId> request() {
+        var future = new CompletableFuture<EntryId>();
+        requested.add(future);
         if (isClosed) {
-            refuseAsked();
+            failRequested();
         }
-        return answer;
+        return future;
     }
 
     /// Counts the entries that a durable state machine has applied since the newest snapshot,
@@ -104,7 +104,7 @@ public final class SnapshotBuilder {
     }
 
     /// Resets the counts, because a snapshot covers everything that was applied.
-    public void countAnew() {
+    public void resetCounts() {
         entries = 0;
         bytes = 0;
     }
@@ -112,46 +112,46 @@ public final class SnapshotBuilder {
     /// If a snapshot is due, takes a view of `machine`, which has applied everything up to
     /// `metadata`.
     public void consider(StateMachine<?> machine, SnapshotMetadata metadata) {
-        var isAsked = isTime || !asked.isEmpty();
-        if (isBuilding || !(isAsked || policy.isReached(entries, bytes))) {
+        var isRequested = isPeriodElapsed || !requested.isEmpty();
+        if (isBuilding || !(isRequested || policy.isReached(entries, bytes))) {
             return;
         }
-        isTime = false;
+        isPeriodElapsed = false;
         var newest = store.newest();
         var covered = newest == null ? EntryId.NONE : newest.last();
         if (covered.index() >= metadata.last().index()) {
-            answer(takeAsked(), covered);
+            complete(takeRequested(), covered);
             return;
         }
         var delta = newest == null || hasNoViews ? null : machine.delta();
         if (delta == null
-                && !isAsked
+                && !isRequested
                 && !policy.isFullSnapshotDue(entries, bytes, store.chain().baseBytes())) {
             return;
         }
-        countAnew();
+        resetCounts();
         var view = delta != null || hasNoViews ? delta : machine.view();
         if (view == null) {
             hasNoViews = true;
-            refuse(
-                    takeAsked(),
+            fail(
+                    takeRequested(),
                     new IllegalStateException("the state machine does not support snapshots"));
             return;
         }
         isBuilding = true;
-        next.set(new Frozen(metadata, view, delta != null, takeAsked()));
+        next.set(new PendingView(metadata, view, delta != null, takeRequested()));
     }
 
     public boolean hasWork() {
         return next.get() != null;
     }
 
-    private List<CompletableFuture<EntryId>> takeAsked() {
+    private List<CompletableFuture<EntryId>> takeRequested() {
         var taken = new ArrayList<CompletableFuture<EntryId>>();
-        var caller = asked.poll();
+        var caller = requested.poll();
         while (caller != null) {
             taken.add(caller);
-            caller = asked.poll();
+            caller = requested.poll();
         }
         return taken;
     }
@@ -161,16 +161,16 @@ public final class SnapshotBuilder {
     /// One run of the lane. Returns the time of the next one.
     public long run(LongSupplier clock) {
         var now = clock.getAsLong();
-        var frozen = next.getAndSet(null);
-        if (frozen != null) {
-            build(frozen, () -> clock.getAsLong() - now);
+        var pending = next.getAndSet(null);
+        if (pending != null) {
+            build(pending, () -> clock.getAsLong() - now);
             dueAt = Long.MAX_VALUE;
         }
         if (policy.periodNanos() == Long.MAX_VALUE) {
             return Long.MAX_VALUE;
         }
         if (now >= dueAt) {
-            isTime = true;
+            isPeriodElapsed = true;
             dueAt = Long.MAX_VALUE;
         }
         if (dueAt == Long.MAX_VALUE) {
@@ -181,13 +181,13 @@ public final class SnapshotBuilder {
 
     /// Whether the apply lane must start a snapshot.
     public boolean isWanted() {
-        return isTime || !asked.isEmpty();
+        return isPeriodElapsed || !requested.isEmpty();
     }
 
-    private void build(Frozen frozen, LongSupplier nanosTaken) {
-        var metadata = frozen.metadata();
-        try (var view = frozen.view();
-                var draft = frozen.isDelta ? store.extend(metadata) : store.begin(metadata)) {
+    private void build(PendingView pending, LongSupplier nanosTaken) {
+        var metadata = pending.metadata();
+        try (var view = pending.view();
+                var draft = pending.isDelta ? store.extend(metadata) : store.begin(metadata)) {
             var out = new StoppableOutput(draft.stream(), () -> isStopping);
             view.writeTo(out);
             out.checkNotStopping();
@@ -199,13 +199,13 @@ public final class SnapshotBuilder {
                     NANOSECONDS.toMillis(nanosTaken.getAsLong()),
                     store.chain());
             report.accept(new Event.SnapshotSaved(metadata));
-            answer(frozen.callers(), metadata.last());
+            complete(pending.callers(), metadata.last());
         } catch (IOException | RuntimeException e) {
             if (isStopping) {
                 LOG.info(
                         "aborted the snapshot up to entry {}: the member is stopping",
                         metadata.last());
-                refuse(frozen.callers(), stopped());
+                fail(pending.callers(), stopped());
             } else {
                 LOG.warn(
                         "could not take a snapshot up to entry {}: {}. The log retains"
@@ -213,21 +213,21 @@ public final class SnapshotBuilder {
                         metadata.last(),
                         e.getMessage(),
                         e);
-                refuse(frozen.callers(), e);
+                fail(pending.callers(), e);
             }
         } catch (Error e) {
-            refuse(frozen.callers(), stopped()); // The member stops.
+            fail(pending.callers(), stopped()); // The member stops.
             throw e;
         } finally {
             isBuilding = false;
         }
     }
 
-    private static void answer(List<CompletableFuture<EntryId>> callers, EntryId last) {
+    private static void complete(List<CompletableFuture<EntryId>> callers, EntryId last) {
         callers.forEach(caller -> caller.complete(last));
     }
 
-    private static void refuse(List<CompletableFuture<EntryId>> callers, Throwable reason) {
+    private static void fail(List<CompletableFuture<EntryId>> callers, Throwable reason) {
         callers.forEach(caller -> caller.completeExceptionally(reason));
     }
 
@@ -243,16 +243,16 @@ public final class SnapshotBuilder {
     /// Releases views that were not written. Only call this after the lanes have stopped.
     public void close() {
         isClosed = true;
-        var frozen = next.getAndSet(null);
-        if (frozen != null) {
-            frozen.view().close();
-            refuse(frozen.callers(), stopped());
+        var pending = next.getAndSet(null);
+        if (pending != null) {
+            pending.view().close();
+            fail(pending.callers(), stopped());
         }
-        refuseAsked();
+        failRequested();
     }
 
-    private void refuseAsked() {
-        refuse(takeAsked(), stopped());
+    private void failRequested() {
+        fail(takeRequested(), stopped());
     }
 
     private static RaftException.Stopped stopped() {

@@ -63,9 +63,9 @@ public final class SnapshotLanes {
 
     /// Takes a snapshot after any snapshot in progress. Completes with its last entry.
     public CompletableFuture<EntryId> take() {
-        var answer = builder.ask();
+        var future = builder.request();
         consider.run();
-        return answer;
+        return future;
     }
 
     /// Called after a run of the apply lane, which may have supplied a view.

@@ -47,20 +47,20 @@ final class SnapshotReceiver {
         term = chunk.term();
         var newest = store.newest();
         if (newest != null && newest.last().index() >= chunk.id().last().index()) {
-            answer(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
+            acknowledge(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
             report.accept(new Event.SnapshotReceived(from, chunk.term(), newest));
             return;
         }
         try {
             receive(from, chunk);
         } catch (IOException e) {
-            tellFailure(from, chunk, e);
+            logFailure(from, chunk, e);
             drop();
-            answer(from, chunk, 0, Outcome.REJECTED);
+            acknowledge(from, chunk, 0, Outcome.REJECTED);
         }
     }
 
-    private void tellFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
+    private void logFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
         new InstallFailure(reason, chunk.id().after(), newestIndex())
                 .addTo(LOG.atWarn())
                 .log(
@@ -71,23 +71,23 @@ final class SnapshotReceiver {
     }
 
     private void receive(MemberId from, SnapshotChunk chunk) throws IOException {
-        var present = partialOf(chunk);
+        var partial = partialOf(chunk);
         var content = chunk.content();
-        if (chunk.position() > present.received() || !chunk.isSound()) {
-            answer(from, chunk, present.received(), Outcome.MISSING);
+        if (chunk.position() > partial.received() || !chunk.isIntact()) {
+            acknowledge(from, chunk, partial.received(), Outcome.MISSING);
             return;
         }
-        if (chunk.position() == present.received() && content.hasRemaining()) {
-            present.write(content.duplicate());
+        if (chunk.position() == partial.received() && content.hasRemaining()) {
+            partial.write(content.duplicate());
         }
-        if (present.received() < chunk.id().bytes()) {
-            answer(from, chunk, present.received(), Outcome.RECEIVED);
+        if (partial.received() < chunk.id().bytes()) {
+            acknowledge(from, chunk, partial.received(), Outcome.RECEIVED);
             return;
         }
-        present.finish();
+        partial.finish();
         drop();
         LOG.info("received snapshot {} from member {}", chunk.id(), from);
-        answer(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
+        acknowledge(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
         report.accept(new Event.SnapshotReceived(from, chunk.term(), chunk.metadata()));
     }
 
@@ -99,7 +99,7 @@ final class SnapshotReceiver {
         return incoming;
     }
 
-    private void answer(MemberId to, SnapshotChunk chunk, long received, Outcome outcome) {
+    private void acknowledge(MemberId to, SnapshotChunk chunk, long received, Outcome outcome) {
         link.send(to, new SnapshotAck(chunk.term(), chunk.id(), received, outcome, newestIndex()));
     }
 

@@ -39,14 +39,14 @@ final class SnapshotSender {
     private final Consumer<Event> report;
 
     /// At most one per member, including unresponsive ones.
-    private final SortedMap<MemberId, OutgoingSnapshot> underWay = new TreeMap<>();
+    private final SortedMap<MemberId, OutgoingSnapshot> active = new TreeMap<>();
 
     /// The members that wait for a transfer slot, with the sending leader's term.
     private final Map<MemberId, Long> waiting = new LinkedHashMap<>();
 
     /// The members for which the local deltas turned out to be corrupt. The full snapshot may still
     /// be intact, because it does not need deltas that were merged.
-    private final Set<MemberId> withDamagedDeltas = new HashSet<>();
+    private final Set<MemberId> withCorruptDeltas = new HashSet<>();
 
     private final RateLimiter rateLimiter;
     private volatile Map<MemberId, SnapshotTransfer> progress = Map.of();
@@ -69,18 +69,18 @@ final class SnapshotSender {
     }
 
     void begin(MemberId to, long term) {
-        var present = underWay.get(to);
-        if (present == null) {
+        var current = active.get(to);
+        if (current == null) {
             waiting.put(to, term);
-        } else if (present.term() < term) {
-            end(present);
+        } else if (current.term() < term) {
+            end(current);
             waiting.put(to, term);
         }
     }
 
     void cancel(MemberId to) {
         waiting.remove(to);
-        var transfer = underWay.get(to);
+        var transfer = active.get(to);
         if (transfer != null) {
             end(transfer);
         }
@@ -89,7 +89,7 @@ final class SnapshotSender {
     /// The log was purged up to `index`. A member that is receiving an older snapshot would need a
     /// newer one next, so its transfer restarts with that.
     void onPurged(long index) {
-        for (var transfer : List.copyOf(underWay.values())) {
+        for (var transfer : List.copyOf(active.values())) {
             if (transfer.lastIndex() < index) {
                 end(transfer);
                 waiting.put(transfer.to(), transfer.term());
@@ -98,21 +98,21 @@ final class SnapshotSender {
     }
 
     void onAck(MemberId from, SnapshotAck ack, long now) {
-        var transfer = underWay.get(from);
+        var transfer = active.get(from);
         if (transfer == null || !transfer.isAbout(ack)) {
             return;
         }
         switch (ack.outcome()) {
             case RECEIVED, MISSING -> {
-                if (transfer.isSilent() && !isTurnFree()) {
-                    transfer.putOff(now);
+                if (transfer.isUnresponsive() && !hasFreeSlot()) {
+                    transfer.defer(now);
                 } else if (!transfer.isFirst(ack) || !sendDeltas(transfer, ack)) {
                     transfer.onAck(ack, now);
                 }
             }
             case COMPLETE -> {
                 LOG.info("member {} has snapshot {}", from, ack.id());
-                withDamagedDeltas.remove(from);
+                withCorruptDeltas.remove(from);
                 end(transfer);
             }
             case REJECTED ->
@@ -125,7 +125,7 @@ final class SnapshotSender {
     /// Switches to sending only the deltas that the receiver lacks, if they exist and are smaller
     /// than the rest of the full snapshot.
     private boolean sendDeltas(OutgoingSnapshot whole, SnapshotAck ack) {
-        if (withDamagedDeltas.contains(whole.to())) {
+        if (withCorruptDeltas.contains(whole.to())) {
             return false;
         }
         try {
@@ -139,8 +139,7 @@ final class SnapshotSender {
             }
             LOG.info("member {} needs only {} of the snapshot", whole.to(), deltas.id());
             end(whole);
-            underWay.put(
-                    whole.to(), new OutgoingSnapshot(whole.to(), whole.term(), deltas, limits));
+            active.put(whole.to(), new OutgoingSnapshot(whole.to(), whole.term(), deltas, limits));
             return true;
         } catch (IOException e) {
             LOG.warn("cannot send deltas to member {}: {}", whole.to(), e.getMessage());
@@ -150,23 +149,23 @@ final class SnapshotSender {
 
     /// Sends what can be sent now. Returns the time of the next call.
     long run(long now) {
-        mendAll(now);
+        retryTimedOut(now);
         beginWaiting();
         var deadline = Long.MAX_VALUE;
-        for (var transfer : new ArrayList<>(underWay.values())) {
+        for (var transfer : new ArrayList<>(active.values())) {
             sendAll(transfer, now);
             deadline = Math.min(deadline, transfer.deadline());
         }
-        showProgress();
-        return Math.min(deadline, isHeldUp() ? rateLimiter.freeAt(now) : Long.MAX_VALUE);
+        publishProgress();
+        return Math.min(deadline, isThrottled() ? rateLimiter.freeAt(now) : Long.MAX_VALUE);
     }
 
-    private void mendAll(long now) {
-        for (var transfer : new ArrayList<>(underWay.values())) {
-            var wasSilent = transfer.isSilent();
-            if (!transfer.mend(now)) {
+    private void retryTimedOut(long now) {
+        for (var transfer : new ArrayList<>(active.values())) {
+            var wasUnresponsive = transfer.isUnresponsive();
+            if (!transfer.retryIfTimedOut(now)) {
                 fail(transfer, "the receiver is not responding");
-            } else if (transfer.isSilent() && !wasSilent) {
+            } else if (transfer.isUnresponsive() && !wasUnresponsive) {
                 LOG.info(
                         "member {} is not responding: its snapshot transfer will resume" + " later",
                         transfer.to());
@@ -174,17 +173,17 @@ final class SnapshotSender {
         }
     }
 
-    private boolean isHeldUp() {
-        return underWay.values().stream().anyMatch(OutgoingSnapshot::isReady);
+    private boolean isThrottled() {
+        return active.values().stream().anyMatch(OutgoingSnapshot::isReady);
     }
 
-    private boolean isTurnFree() {
-        var turns = underWay.values().stream().filter(transfer -> !transfer.isSilent()).count();
-        return turns < limits.transfersMax();
+    private boolean hasFreeSlot() {
+        var used = active.values().stream().filter(transfer -> !transfer.isUnresponsive()).count();
+        return used < limits.transfersMax();
     }
 
     private void beginWaiting() {
-        for (var each = waiting.entrySet().iterator(); each.hasNext() && isTurnFree(); ) {
+        for (var each = waiting.entrySet().iterator(); each.hasNext() && hasFreeSlot(); ) {
             var first = each.next();
             each.remove();
             open(first.getKey(), first.getValue());
@@ -199,7 +198,7 @@ final class SnapshotSender {
                 return;
             }
             LOG.info("sending snapshot {} to member {}", file.id(), to);
-            underWay.put(to, new OutgoingSnapshot(to, term, file, limits));
+            active.put(to, new OutgoingSnapshot(to, term, file, limits));
         } catch (IOException e) {
             LOG.error("cannot send the newest snapshot to member {}: {}", to, e.getMessage());
             report.accept(new Event.SnapshotFailed(to));
@@ -215,7 +214,7 @@ final class SnapshotSender {
             }
         } catch (IOException e) {
             if (e instanceof CorruptSnapshotException && transfer.id().isDelta()) {
-                withDamagedDeltas.add(transfer.to());
+                withCorruptDeltas.add(transfer.to());
             }
             fail(transfer, e.getMessage() == null ? e.toString() : e.getMessage());
         }
@@ -228,7 +227,7 @@ final class SnapshotSender {
     }
 
     private void end(OutgoingSnapshot transfer) {
-        underWay.remove(transfer.to());
+        active.remove(transfer.to());
         try {
             transfer.close();
         } catch (IOException e) {
@@ -236,14 +235,14 @@ final class SnapshotSender {
         }
     }
 
-    private void showProgress() {
+    private void publishProgress() {
         var shown = new HashMap<MemberId, SnapshotTransfer>();
-        underWay.forEach((to, transfer) -> shown.put(to, transfer.progress()));
+        active.forEach((to, transfer) -> shown.put(to, transfer.progress()));
         progress = shown;
     }
 
     /// Closes all files. Only call this after the lane has stopped.
     void close() {
-        List.copyOf(underWay.values()).forEach(this::end);
+        List.copyOf(active.values()).forEach(this::end);
     }
 }

@@ -63,7 +63,7 @@ public final class SnapshotTransferLane {
     }
 
     /// Handles a snapshot message. Called on transport threads.
-    public void hear(MemberId from, PeerMessage message) {
+    public void receive(MemberId from, PeerMessage message) {
         if (message instanceof SnapshotChunk chunk) {
             onChunk(from, chunk);
         } else if (message instanceof SnapshotAck ack) {

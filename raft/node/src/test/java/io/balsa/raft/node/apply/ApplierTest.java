@@ -107,7 +107,7 @@ class ApplierTest {
         var caller = expect(new EntryId(1, 1));
 
         apply(command(1, 1));
-        applier.refuseAll(
+        applier.failAll(
                 new RaftException.Stopped("stopped", true),
                 new RaftException.Stopped("stopped", false));
 

@@ -39,16 +39,16 @@ class CommitNoticesTest {
                     () -> answered);
 
     private static PeerMessage committed(long index) {
-        return PeerMessage.Protocol.alone(new Message.CommitNotice(1, index));
+        return PeerMessage.Protocol.withoutEntries(new Message.CommitNotice(1, index));
     }
 
     private static PeerMessage entries(long commit) {
         var slice = LogSlice.empty(new EntryId(1, 9));
-        return PeerMessage.Protocol.alone(new Message.AppendEntries(1, slice, commit, 5));
+        return PeerMessage.Protocol.withoutEntries(new Message.AppendEntries(1, slice, commit, 5));
     }
 
     private void endTurn() {
-        notices.look(now, false);
+        notices.poll(now, false);
     }
 
     @Test
@@ -116,7 +116,7 @@ class CommitNoticesTest {
         notices.send(TWO, committed(5));
         answered = 5;
         now += HOLD_NANOS;
-        notices.look(now, true);
+        notices.poll(now, true);
         assertThat(sent).isEmpty();
         assertThat(notices.deadline()).isEqualTo(Long.MAX_VALUE);
 
@@ -140,7 +140,7 @@ class CommitNoticesTest {
     /// The read there waits until the member has applied that index.
     @Test
     void goesBeforeTheIndexThatAReadOfThatMemberMustSee() {
-        var index = PeerMessage.Protocol.alone(new Message.ReadIndex(1, 7, 5));
+        var index = PeerMessage.Protocol.withoutEntries(new Message.ReadIndex(1, 7, 5));
         notices.send(TWO, committed(5));
         notices.send(TWO, index);
 

@@ -18,27 +18,27 @@ class CoreTimerTest {
 
     @Test
     void tellsTheCoreInTime() {
-        assertThat(timer.look(500, 499)).isNull();
-        assertThat(timer.look(500, 500)).isEqualTo(TIME_PASSED);
-        assertThat(timer.look(600, 700)).isEqualTo(TIME_PASSED);
+        assertThat(timer.poll(500, 499)).isNull();
+        assertThat(timer.poll(500, 500)).isEqualTo(TIME_PASSED);
+        assertThat(timer.poll(600, 700)).isEqualTo(TIME_PASSED);
         assertThat(timer.deadline(800, 700)).isEqualTo(800);
     }
 
     @Test
     void listensOnceAfterItWasHeldUp() {
-        assertThat(timer.look(500, 2_000)).isEqualTo(SHOW);
+        assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
         assertThat(timer.deadline(500, 2_000)).isEqualTo(2_500);
 
-        assertThat(timer.look(500, 2_499)).isNull();
-        assertThat(timer.look(500, 2_500)).isEqualTo(TIME_PASSED);
+        assertThat(timer.poll(500, 2_499)).isNull();
+        assertThat(timer.poll(500, 2_500)).isEqualTo(TIME_PASSED);
     }
 
     @Test
     void listensAgainWhenItIsHeldUpAgain() {
-        assertThat(timer.look(500, 2_000)).isEqualTo(SHOW);
+        assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
         assertThat(timer.deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard somebody.
 
-        assertThat(timer.look(2_100, 4_000)).isEqualTo(SHOW);
+        assertThat(timer.poll(2_100, 4_000)).isEqualTo(SHOW);
     }
 
     /// Every member has missed messages for longer than any timeout, because all of them were

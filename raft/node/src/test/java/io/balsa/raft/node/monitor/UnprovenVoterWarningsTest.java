@@ -30,25 +30,25 @@ class UnprovenVoterWarningsTest {
         return new FollowerProgress(5, phase, 0, 0, heardAt, counts, DiskState.WRITABLE);
     }
 
-    private void look(FollowerProgress two, long now) {
+    private void poll(FollowerProgress two, long now) {
         log.onFollowers(membership, new TreeMap<>(Map.of(TWO, two)), now);
     }
 
     @Test
     void saysOncePerChangeWhomALeaderCannotCountOn() {
-        look(UNPROVEN, 0);
-        look(UNPROVEN, PATIENCE - 1);
+        poll(UNPROVEN, 0);
+        poll(UNPROVEN, PATIENCE - 1);
         assertThat(lines.take()).isEmpty();
-        look(UNPROVEN, PATIENCE);
-        look(UNPROVEN, 2 * PATIENCE);
+        poll(UNPROVEN, PATIENCE);
+        poll(UNPROVEN, 2 * PATIENCE);
         assertThat(lines.take())
                 .containsExactly(
                         "WARN member 1, the leader: member 2 does not count towards "
                                 + "majorities: its log was empty, and it must first receive "
                                 + "all committed entries");
 
-        look(GOOD, 3 * PATIENCE);
-        look(GOOD, 4 * PATIENCE);
+        poll(GOOD, 3 * PATIENCE);
+        poll(GOOD, 4 * PATIENCE);
         assertThat(lines.take())
                 .containsExactly(
                         "INFO member 1, the leader: member 2 counts towards majorities again");
@@ -56,23 +56,23 @@ class UnprovenVoterWarningsTest {
 
     @Test
     void saysNothingOfWhatIsSoonOver() {
-        look(UNPROVEN, 0);
-        look(GOOD, PATIENCE);
-        look(UNPROVEN, PATIENCE + 1);
-        look(UNPROVEN, 2 * PATIENCE);
+        poll(UNPROVEN, 0);
+        poll(GOOD, PATIENCE);
+        poll(UNPROVEN, PATIENCE + 1);
+        poll(UNPROVEN, 2 * PATIENCE);
 
         assertThat(lines.take()).isEmpty();
     }
 
     @Test
     void tellsSilenceFromIsolation() {
-        look(progress(Phase.PROBING, Message.NO_STAMP, false), 0);
-        look(progress(Phase.PROBING, Message.NO_STAMP, false), PATIENCE);
+        poll(progress(Phase.PROBING, Message.NO_STAMP, false), 0);
+        poll(progress(Phase.PROBING, Message.NO_STAMP, false), PATIENCE);
         assertThat(lines.take()).singleElement().asString().endsWith("it has not answered yet");
 
         log.onNoLeader();
-        look(progress(Phase.ISOLATED, 7, false), 2 * PATIENCE);
-        look(progress(Phase.ISOLATED, 7, false), 3 * PATIENCE);
+        poll(progress(Phase.ISOLATED, 7, false), 2 * PATIENCE);
+        poll(progress(Phase.ISOLATED, 7, false), 3 * PATIENCE);
         assertThat(lines.take())
                 .singleElement()
                 .asString()
@@ -82,8 +82,8 @@ class UnprovenVoterWarningsTest {
     @Test
     void saysNothingOfMembersThatHaveNoVote() {
         membership = LocalGroup.voters(1);
-        look(UNPROVEN, 0);
-        look(UNPROVEN, PATIENCE);
+        poll(UNPROVEN, 0);
+        poll(UNPROVEN, PATIENCE);
 
         assertThat(lines.take()).isEmpty();
     }

@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.message;
 
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.LogSlice;
@@ -30,7 +30,7 @@ final class AppendEntriesDecoder {
         this.columns = columns;
         this.previous = MessageDecoder.entryId(columns.getPrevious());
         this.length = columns.getPayloadBytesCount();
-        demand(length <= ENTRIES_MAX, "a message has at most " + ENTRIES_MAX + " entries");
+        require(length <= ENTRIES_MAX, "a message has at most " + ENTRIES_MAX + " entries");
     }
 
     PeerMessage read(FramePayloads payloads) throws MalformedFrame {
@@ -39,48 +39,51 @@ final class AppendEntriesDecoder {
         var memberships = new ArrayList<MembershipEntry>();
         var nextStart = 0;
         var term = previous.term();
-        var blanks = new Places(columns.getBlanksCount(), columns::getBlanks);
-        var changes = new Places(columns.getMembershipsCount(), columns::getMemberships);
-        for (int place = 0; place < length; place++) {
-            var index = previous.index() + 1 + place;
+        var blanks = new Positions(columns.getBlanksCount(), columns::getBlanks);
+        var changes = new Positions(columns.getMembershipsCount(), columns::getMemberships);
+        for (int position = 0; position < length; position++) {
+            var index = previous.index() + 1 + position;
             if (nextStart < termStarts.size() && termStarts.get(nextStart).index() == index) {
                 term = termStarts.get(nextStart++).term();
             }
-            var payload = payloads.take(columns.getPayloadBytes(place));
+            var payload = payloads.take(columns.getPayloadBytes(position));
             var kind = Entry.Kind.COMMAND;
-            if (blanks.isNext(place)) {
+            if (blanks.isNext(position)) {
                 kind = Entry.Kind.BLANK;
-            } else if (changes.isNext(place)) {
+            } else if (changes.isNext(position)) {
                 kind = Entry.Kind.MEMBERSHIP;
                 memberships.add(
                         new MembershipEntry(
                                 new EntryId(term, index), MembershipFormat.decode(payload)));
             }
-            entries[place] = new Entry(new EntryId(term, index), kind, payload);
+            entries[position] = new Entry(new EntryId(term, index), kind, payload);
         }
         blanks.finish();
         changes.finish();
         var slice = new LogSlice(previous, termStarts, previous.index() + length, memberships);
         return new PeerMessage.Protocol(
                 new Message.AppendEntries(
-                        MessageDecoder.natural(columns.getTerm(), "term"),
+                        MessageDecoder.nonNegative(columns.getTerm(), "term"),
                         slice,
-                        MessageDecoder.natural(columns.getCommit(), "commit"),
+                        MessageDecoder.nonNegative(columns.getCommit(), "commit"),
                         columns.getStamp()),
                 List.of(entries));
     }
 
     private List<EntryId> termStarts() throws MalformedFrame {
         var count = columns.getTermStartsCount();
-        demand(count == columns.getTermsCount(), "each term has a start");
-        demand((count == 0) == (length == 0), "terms start where entries are");
+        require(count == columns.getTermsCount(), "each term has a start");
+        require((count == 0) == (length == 0), "terms start where entries are");
         var starts = new ArrayList<EntryId>(count);
         var before = previous;
         for (int i = 0; i < count; i++) {
-            var place = columns.getTermStarts(i);
-            demand(place >= 0 && place < length && (i > 0 || place == 0), "terms start at entries");
-            var start = MessageDecoder.entryId(columns.getTerms(i), previous.index() + 1 + place);
-            demand(
+            var position = columns.getTermStarts(i);
+            require(
+                    position >= 0 && position < length && (i > 0 || position == 0),
+                    "terms start at entries");
+            var start =
+                    MessageDecoder.entryId(columns.getTerms(i), previous.index() + 1 + position);
+            require(
                     start.index() > before.index() && start.term() >= before.term(),
                     "terms do not decrease along the log");
             starts.add(start);
@@ -90,18 +93,18 @@ final class AppendEntriesDecoder {
     }
 
     /// A column of ascending positions, read along with the entries.
-    private static final class Places {
+    private static final class Positions {
         private final IntUnaryOperator column;
         private final int count;
         private int passed;
 
-        Places(int count, IntUnaryOperator column) {
+        Positions(int count, IntUnaryOperator column) {
             this.count = count;
             this.column = column;
         }
 
-        boolean isNext(int place) {
-            if (passed == count || column.applyAsInt(passed) != place) {
+        boolean isNext(int position) {
+            if (passed == count || column.applyAsInt(passed) != position) {
                 return false;
             }
             passed++;
@@ -109,7 +112,7 @@ final class AppendEntriesDecoder {
         }
 
         void finish() throws MalformedFrame {
-            demand(
+            require(
                     passed == count,
                     "the positions of blank and membership entries are ascending and"
                             + " in range");

@@ -1,8 +1,8 @@
 package io.balsa.raft.transport.message;
 
 import static io.balsa.raft.transport.message.MessageDecoder.entryId;
-import static io.balsa.raft.transport.message.MessageDecoder.natural;
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.message.MessageDecoder.nonNegative;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
@@ -41,7 +41,7 @@ final class ChangeDecoder {
                     case CATCH_UP ->
                             new GroupChange.CatchUp(
                                     MemberId.of(wire.getCatchUp().getMember()),
-                                    natural(wire.getCatchUp().getLagEntriesMax(), "lag"));
+                                    nonNegative(wire.getCatchUp().getLagEntriesMax(), "lag"));
                     case REVERT ->
                             new GroupChange.AllowRevert(
                                     MemberId.of(wire.getRevert().getMember()),
@@ -63,13 +63,15 @@ final class ChangeDecoder {
                     new MembershipChange.ReplaceVoters(addresses(wire), wire.getRetain());
             case REMOVE_LEARNERS -> new MembershipChange.RemoveLearners(members(wire));
             case SET_ADDRESS -> {
-                demand(wire.getMembersCount() == 1, "an address change has exactly one member");
+                require(wire.getMembersCount() == 1, "an address change has exactly one member");
                 var moved = wire.getMembers(0);
                 yield new MembershipChange.SetAddress(
                         MemberId.of(moved.getMember()), moved.getAddress());
             }
             case IMMEDIATE -> {
-                demand(wire.getChangesCount() == 1, "an immediate change wraps exactly one change");
+                require(
+                        wire.getChangesCount() == 1,
+                        "an immediate change wraps exactly one change");
                 yield new MembershipChange.Immediate(change(wire.getChanges(0)));
             }
             case BATCH -> {
@@ -96,7 +98,7 @@ final class ChangeDecoder {
         return new TreeSet<>(addresses(wire).keySet());
     }
 
-    static ChangeResponse answer(Wire.ChangeResponse wire) throws MalformedFrame {
+    static ChangeResponse response(Wire.ChangeResponse wire) throws MalformedFrame {
         var outcome =
                 switch (wire.getOutcomeCase()) {
                     case PENDING -> new ChangeOutcome.Pending();
@@ -108,13 +110,13 @@ final class ChangeDecoder {
                                         entryId(done.getEntry()),
                                         MembershipFormat.decode(payload)));
                     }
-                    case REJECTED -> new ChangeOutcome.Rejected(refusal(wire.getRejected()));
+                    case REJECTED -> new ChangeOutcome.Rejected(rejection(wire.getRejected()));
                     case OUTCOME_NOT_SET -> throw new MalformedFrame("unknown outcome of a change");
                 };
         return new ChangeResponse(wire.getChange(), outcome);
     }
 
-    private static ChangeRejection refusal(Wire.ChangeRejected wire) throws MalformedFrame {
+    private static ChangeRejection rejection(Wire.ChangeRejected wire) throws MalformedFrame {
         return switch (wire.getReason()) {
             case NOT_LEADER ->
                     new ChangeRejection.NotLeader(wire.getMember() == 0 ? null : member(wire));
@@ -127,8 +129,8 @@ final class ChangeDecoder {
             case EMPTY_MEMBERSHIP -> new ChangeRejection.EmptyMembership();
             case NO_MAJORITY_LEFT ->
                     new ChangeRejection.NoMajorityLeft(
-                            (int) natural(wire.getResponsive(), "answering"),
-                            (int) natural(wire.getLimit(), "voters"));
+                            (int) nonNegative(wire.getResponsive(), "responsive"),
+                            (int) nonNegative(wire.getLimit(), "voters"));
             case TRANSFERRING -> new ChangeRejection.Transferring(member(wire));
             case TRANSFER_TIMED_OUT -> new ChangeRejection.TransferTimedOut(member(wire));
             case NO_QUORUM_TO_ELECT -> new ChangeRejection.NoQuorumToElect();

@@ -86,9 +86,9 @@ final class ChangeEncoder {
         return change;
     }
 
-    static Wire.ChangeResponse.Builder wire(ChangeResponse answer) {
-        var wire = Wire.ChangeResponse.newBuilder().setChange(answer.change());
-        return switch (answer.outcome()) {
+    static Wire.ChangeResponse.Builder wire(ChangeResponse response) {
+        var wire = Wire.ChangeResponse.newBuilder().setChange(response.change());
+        return switch (response.outcome()) {
             case ChangeOutcome.Pending() ->
                     wire.setPending(Wire.ChangePending.getDefaultInstance());
             case ChangeOutcome.Done(var reached) ->
@@ -103,8 +103,8 @@ final class ChangeEncoder {
         };
     }
 
-    private static Wire.ChangeRejected.Builder wire(ChangeRejection refusal) {
-        return switch (refusal) {
+    private static Wire.ChangeRejected.Builder wire(ChangeRejection rejection) {
+        return switch (rejection) {
             case ChangeRejection.NotLeader(var leader) -> about(Reason.NOT_LEADER, leader);
             case ChangeRejection.NotReady() -> because(Reason.NOT_READY);
             case ChangeRejection.InProgress(var id) -> about(Reason.IN_PROGRESS, id);
@@ -114,8 +114,8 @@ final class ChangeEncoder {
                     about(Reason.MEMBERSHIP_MISMATCH, id);
             case ChangeRejection.GroupExists(var id) -> about(Reason.GROUP_EXISTS, id);
             case ChangeRejection.EmptyMembership() -> because(Reason.EMPTY_MEMBERSHIP);
-            case ChangeRejection.NoMajorityLeft(var answering, var voters) ->
-                    because(Reason.NO_MAJORITY_LEFT).setResponsive(answering).setLimit(voters);
+            case ChangeRejection.NoMajorityLeft(var responsive, var voters) ->
+                    because(Reason.NO_MAJORITY_LEFT).setResponsive(responsive).setLimit(voters);
             case ChangeRejection.MemberRelated reason -> about(reasonOf(reason), reason.member());
             case ChangeRejection.Transferring(var to) -> about(Reason.TRANSFERRING, to);
             case ChangeRejection.TransferTimedOut(var to) -> about(Reason.TRANSFER_TIMED_OUT, to);
@@ -124,8 +124,8 @@ final class ChangeEncoder {
         };
     }
 
-    private static Reason reasonOf(ChangeRejection.MemberRelated refusal) {
-        return switch (refusal) {
+    private static Reason reasonOf(ChangeRejection.MemberRelated rejection) {
+        return switch (rejection) {
             case ChangeRejection.UnknownMember _ -> Reason.UNKNOWN_MEMBER;
             case ChangeRejection.MemberExists _ -> Reason.MEMBER_EXISTS;
             case ChangeRejection.ReusedId _ -> Reason.REUSED_ID;

@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.message;
 
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import com.google.protobuf.ByteString;
 
@@ -22,7 +22,7 @@ final class FramePayloads {
 
     /// The next payload, read-only. It keeps the whole frame in memory.
     ByteBuffer take(int bytes) throws MalformedFrame {
-        demand(
+        require(
                 bytes >= 0 && bytes <= payloads.limit() - next,
                 "the payload sizes add up to the frame's payload");
         var payload = payloads.slice(next, bytes);
@@ -31,6 +31,6 @@ final class FramePayloads {
     }
 
     void finish() throws MalformedFrame {
-        demand(next == payloads.limit(), "every payload byte of a frame belongs to a message");
+        require(next == payloads.limit(), "every payload byte of a frame belongs to a message");
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.message;
 
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.Check.BrokenInvariant;
@@ -69,9 +69,9 @@ public final class MessageDecoder {
                     new AppendEntriesDecoder(envelope.getAppendEntries()).read(payloads);
             case PROPOSAL -> proposal(envelope.getProposal());
             case PROPOSAL_ACCEPTED -> accepted(envelope.getProposalAccepted());
-            case PROPOSAL_REJECTED -> refused(envelope.getProposalRejected());
+            case PROPOSAL_REJECTED -> rejected(envelope.getProposalRejected());
             case CHANGE_REQUEST -> ChangeDecoder.request(envelope.getChangeRequest());
-            case CHANGE_RESPONSE -> ChangeDecoder.answer(envelope.getChangeResponse());
+            case CHANGE_RESPONSE -> ChangeDecoder.response(envelope.getChangeResponse());
             case SNAPSHOT_CHUNK -> snapshotChunk(envelope.getSnapshotChunk());
             case SNAPSHOT_ACK -> snapshotAck(envelope.getSnapshotAck());
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
@@ -84,11 +84,11 @@ public final class MessageDecoder {
             case APPENDED -> appended(envelope.getAppended());
             case CONFLICT -> conflict(envelope.getConflict());
             case HEARTBEAT -> heartbeat(envelope.getHeartbeat());
-            case HEARTBEAT_RESPONSE -> heartbeatAnswer(envelope.getHeartbeatResponse());
+            case HEARTBEAT_RESPONSE -> heartbeatResponse(envelope.getHeartbeatResponse());
             case COMMIT_NOTICE -> {
                 var notice = envelope.getCommitNotice();
                 yield new Message.CommitNotice(
-                        term(notice.getTerm()), natural(notice.getCommit(), "commit"));
+                        term(notice.getTerm()), nonNegative(notice.getCommit(), "commit"));
             }
             case REQUEST_READ_INDEX -> {
                 var request = envelope.getRequestReadIndex();
@@ -99,11 +99,11 @@ public final class MessageDecoder {
                         request.getProven());
             }
             case READ_INDEX -> {
-                var answer = envelope.getReadIndex();
+                var response = envelope.getReadIndex();
                 yield new Message.ReadIndex(
-                        term(answer.getTerm()),
-                        answer.getRead(),
-                        natural(answer.getIndex(), "index"));
+                        term(response.getTerm()),
+                        response.getRead(),
+                        nonNegative(response.getIndex(), "index"));
             }
             default -> leadershipMessage(envelope);
         };
@@ -142,7 +142,7 @@ public final class MessageDecoder {
             case REMOVED -> {
                 var removed = envelope.getRemoved();
                 yield new Message.Removed(
-                        term(removed.getTerm()), natural(removed.getIndex(), "index"));
+                        term(removed.getTerm()), nonNegative(removed.getIndex(), "index"));
             }
             default -> trustMessage(envelope);
         };
@@ -166,21 +166,21 @@ public final class MessageDecoder {
         };
     }
 
-    private static Message appended(Wire.Appended answer) throws MalformedFrame {
+    private static Message appended(Wire.Appended response) throws MalformedFrame {
         return new Message.Appended(
-                term(answer.getTerm()),
-                natural(answer.getMatched(), "matched"),
-                answer.getStamp(),
-                answer.getUnprovenId());
+                term(response.getTerm()),
+                nonNegative(response.getMatched(), "matched"),
+                response.getStamp(),
+                response.getUnprovenId());
     }
 
-    private static Message heartbeatAnswer(Wire.Appended answer) throws MalformedFrame {
+    private static Message heartbeatResponse(Wire.Appended response) throws MalformedFrame {
         return new Message.HeartbeatResponse(
-                term(answer.getTerm()),
-                natural(answer.getMatched(), "matched"),
-                answer.getStamp(),
-                answer.getUnprovenId(),
-                disk(answer.getDisk()));
+                term(response.getTerm()),
+                nonNegative(response.getMatched(), "matched"),
+                response.getStamp(),
+                response.getUnprovenId(),
+                disk(response.getDisk()));
     }
 
     private static DiskState disk(Wire.DiskState disk) throws MalformedFrame {
@@ -195,7 +195,7 @@ public final class MessageDecoder {
     private static Message conflict(Wire.Conflict conflict) throws MalformedFrame {
         return new Message.Conflict(
                 term(conflict.getTerm()),
-                natural(conflict.getRejected(), "rejected"),
+                nonNegative(conflict.getRejected(), "rejected"),
                 entryId(conflict.getHint()),
                 conflict.getStamp(),
                 conflict.getRepairing());
@@ -204,7 +204,7 @@ public final class MessageDecoder {
     private static Message heartbeat(Wire.Heartbeat heartbeat) throws MalformedFrame {
         return new Message.Heartbeat(
                 term(heartbeat.getTerm()),
-                natural(heartbeat.getCommit(), "commit"),
+                nonNegative(heartbeat.getCommit(), "commit"),
                 heartbeat.getStamp());
     }
 
@@ -219,8 +219,8 @@ public final class MessageDecoder {
 
     private static PeerMessage digest(Wire.AppliedDigest digest) throws MalformedFrame {
         return new PeerMessage.AppliedDigest(
-                natural(digest.getFirstIndex(), "first_index"),
-                natural(digest.getLastIndex(), "last_index"),
+                nonNegative(digest.getFirstIndex(), "first_index"),
+                nonNegative(digest.getLastIndex(), "last_index"),
                 digest.getEntries(),
                 new StateDigest(digest.getStateFormat(), digest.getState()),
                 digest.getResponse());
@@ -231,29 +231,29 @@ public final class MessageDecoder {
                 accepted.getProposal(), entryId(accepted.getFirst()));
     }
 
-    private static PeerMessage refused(Wire.ProposalRejected refused) throws MalformedFrame {
+    private static PeerMessage rejected(Wire.ProposalRejected rejected) throws MalformedFrame {
         var reason =
-                switch (refused.getReasonCase()) {
-                    case NOT_LEADER -> new Rejection.NotLeader(leader(refused.getNotLeader()));
+                switch (rejected.getReasonCase()) {
+                    case NOT_LEADER -> new Rejection.NotLeader(leader(rejected.getNotLeader()));
                     case TOO_MANY_UNCOMMITTED ->
                             new Rejection.TooManyUncommitted(
-                                    refused.getTooManyUncommitted().getLimit());
+                                    rejected.getTooManyUncommitted().getLimit());
                     case TOO_MANY_UNCOMMITTED_BYTES ->
                             new Rejection.TooManyUncommittedBytes(
-                                    refused.getTooManyUncommittedBytes().getLimit());
+                                    rejected.getTooManyUncommittedBytes().getLimit());
                     case TOO_MANY_UNAPPLIED ->
                             new Rejection.TooManyUnapplied(
-                                    refused.getTooManyUnapplied().getLimit());
+                                    rejected.getTooManyUnapplied().getLimit());
                     case TOO_MANY_READS ->
-                            new Rejection.TooManyReads(refused.getTooManyReads().getLimit());
+                            new Rejection.TooManyReads(rejected.getTooManyReads().getLimit());
                     case DISK_FULL -> new Rejection.DiskFull();
                     case DISK_STALLED -> new Rejection.DiskStalled();
                     case TRANSFERRING ->
                             new Rejection.Transferring(
-                                    MemberId.of(refused.getTransferring().getTo()));
+                                    MemberId.of(rejected.getTransferring().getTo()));
                     case REASON_NOT_SET -> throw new MalformedFrame("unknown rejection reason");
                 };
-        return new PeerMessage.ProposalRejected(refused.getProposal(), reason);
+        return new PeerMessage.ProposalRejected(rejected.getProposal(), reason);
     }
 
     private PeerMessage snapshotChunk(Wire.SnapshotChunk chunk) throws MalformedFrame {
@@ -266,7 +266,7 @@ public final class MessageDecoder {
                 term(chunk.getTerm()),
                 id,
                 new SnapshotMetadata(id.last(), membership),
-                natural(chunk.getPosition(), "position"),
+                nonNegative(chunk.getPosition(), "position"),
                 payloads.take(chunk.getContentBytes()),
                 chunk.getContentChecksum());
     }
@@ -284,16 +284,16 @@ public final class MessageDecoder {
         return new SnapshotAck(
                 term(ack.getTerm()),
                 snapshotId(ack.getId()),
-                natural(ack.getReceived(), "received"),
+                nonNegative(ack.getReceived(), "received"),
                 outcome,
-                natural(ack.getNewestIndex(), "newest_index"));
+                nonNegative(ack.getNewestIndex(), "newest_index"));
     }
 
     private static SnapshotId snapshotId(Wire.SnapshotId id) throws MalformedFrame {
         return new SnapshotId(
-                natural(id.getAfter(), "after"),
+                nonNegative(id.getAfter(), "after"),
                 entryId(id.getLast()),
-                natural(id.getBytes(), "bytes"),
+                nonNegative(id.getBytes(), "bytes"),
                 id.getChecksum());
     }
 
@@ -314,20 +314,18 @@ public final class MessageDecoder {
     }
 
     static EntryId entryId(long term, long index) throws MalformedFrame {
-        return new EntryId(term(term), natural(index, "index"));
+        return new EntryId(term(term), nonNegative(index, "index"));
     }
 
     static long term(long term) throws MalformedFrame {
-        return natural(term, "term");
+        return nonNegative(term, "term");
     }
 
-    static long natural(long value, String name) throws MalformedFrame {
+    static long nonNegative(long value, String name) throws MalformedFrame {
         if (value < 0
-                || value
-                        > Ballot
-                                .TERM_MAX) { // Formats the message only on failure: this is a hot
-                                             // path.
-            demand(false, "%s is between 0 and 2^62: %d".formatted(name, value));
+                || value > Ballot.TERM_MAX) { // Formats the message only on failure: this is a hot
+            // path.
+            require(false, "%s is between 0 and 2^62: %d".formatted(name, value));
         }
         return value;
     }

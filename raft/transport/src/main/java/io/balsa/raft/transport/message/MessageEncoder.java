@@ -51,11 +51,11 @@ public final class MessageEncoder {
                             .setProposal(proposal)
                             .setFirst(wire(first));
             case PeerMessage.ProposalRejected(var proposal, var reason) ->
-                    envelope.setProposalRejected(refused(proposal, reason));
+                    envelope.setProposalRejected(rejected(proposal, reason));
             case PeerMessage.ChangeRequest request ->
                     envelope.setChangeRequest(ChangeEncoder.wire(request));
-            case PeerMessage.ChangeResponse answer ->
-                    envelope.setChangeResponse(ChangeEncoder.wire(answer));
+            case PeerMessage.ChangeResponse response ->
+                    envelope.setChangeResponse(ChangeEncoder.wire(response));
             case SnapshotChunk chunk -> {
                 envelope.setSnapshotChunk(wire(chunk));
                 payloads.add(chunk.content());
@@ -91,7 +91,8 @@ public final class MessageEncoder {
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat(var term, var commit, var stamp) ->
                     envelope.getHeartbeatBuilder().setTerm(term).setCommit(commit).setStamp(stamp);
-            case Message.HeartbeatResponse answer -> envelope.setHeartbeatResponse(wire(answer));
+            case Message.HeartbeatResponse response ->
+                    envelope.setHeartbeatResponse(wire(response));
             case Message.CommitNotice(var term, var commit) ->
                     envelope.getCommitNoticeBuilder().setTerm(term).setCommit(commit);
             case Message.RequestReadIndex request -> envelope.setRequestReadIndex(wire(request));
@@ -147,12 +148,12 @@ public final class MessageEncoder {
             columns.addTerms(start.term());
         }
         payloads.ensureCapacity(payloads.size() + entries.size());
-        for (int place = 0; place < entries.size(); place++) {
-            var entry = entries.get(place);
+        for (int position = 0; position < entries.size(); position++) {
+            var entry = entries.get(position);
             switch (entry.kind()) {
                 case COMMAND -> {}
-                case BLANK -> columns.addBlanks(place);
-                case MEMBERSHIP -> columns.addMemberships(place);
+                case BLANK -> columns.addBlanks(position);
+                case MEMBERSHIP -> columns.addMemberships(position);
             }
             columns.addPayloadBytes(entry.payloadBytes());
             payloads.add(entry.payload());
@@ -184,10 +185,10 @@ public final class MessageEncoder {
                 .setUnprovenId(vote.unprovenId());
     }
 
-    private static Wire.Appended.Builder wire(Message.HeartbeatResponse answer) {
-        return appended(answer.term(), answer.matched(), answer.stamp())
-                .setUnprovenId(answer.unprovenId())
-                .setDisk(wire(answer.disk()));
+    private static Wire.Appended.Builder wire(Message.HeartbeatResponse response) {
+        return appended(response.term(), response.matched(), response.stamp())
+                .setUnprovenId(response.unprovenId())
+                .setDisk(wire(response.disk()));
     }
 
     private static Wire.RequestVote.Builder requestVote(long term, EntryId lastEntry) {
@@ -205,26 +206,26 @@ public final class MessageEncoder {
         return Wire.Appended.newBuilder().setTerm(term).setMatched(matched).setStamp(stamp);
     }
 
-    private static Wire.ProposalRejected.Builder refused(long proposal, Rejection reason) {
-        var refused = Wire.ProposalRejected.newBuilder().setProposal(proposal);
+    private static Wire.ProposalRejected.Builder rejected(long proposal, Rejection reason) {
+        var rejected = Wire.ProposalRejected.newBuilder().setProposal(proposal);
         switch (reason) {
             case Rejection.NotLeader(var leader) ->
-                    refused.getNotLeaderBuilder().setLeader(leader == null ? 0 : leader.value());
+                    rejected.getNotLeaderBuilder().setLeader(leader == null ? 0 : leader.value());
             case Rejection.TooManyUncommitted(var limit) ->
-                    refused.getTooManyUncommittedBuilder().setLimit(limit);
+                    rejected.getTooManyUncommittedBuilder().setLimit(limit);
             case Rejection.TooManyUncommittedBytes(var limit) ->
-                    refused.getTooManyUncommittedBytesBuilder().setLimit(limit);
+                    rejected.getTooManyUncommittedBytesBuilder().setLimit(limit);
             case Rejection.TooManyUnapplied(var limit) ->
-                    refused.getTooManyUnappliedBuilder().setLimit(limit);
+                    rejected.getTooManyUnappliedBuilder().setLimit(limit);
             case Rejection.TooManyReads(var limit) ->
-                    refused.getTooManyReadsBuilder().setLimit(limit);
+                    rejected.getTooManyReadsBuilder().setLimit(limit);
             case Rejection.Transferring(var to) ->
-                    refused.getTransferringBuilder().setTo(to.value());
-            case Rejection.DiskFull() -> refused.setDiskFull(Wire.DiskFull.getDefaultInstance());
+                    rejected.getTransferringBuilder().setTo(to.value());
+            case Rejection.DiskFull() -> rejected.setDiskFull(Wire.DiskFull.getDefaultInstance());
             case Rejection.DiskStalled() ->
-                    refused.setDiskStalled(Wire.DiskStalled.getDefaultInstance());
+                    rejected.setDiskStalled(Wire.DiskStalled.getDefaultInstance());
         }
-        return refused;
+        return rejected;
     }
 
     /// Everything except the content, which is sent as a payload.

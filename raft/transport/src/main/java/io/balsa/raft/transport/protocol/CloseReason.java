@@ -5,7 +5,7 @@ public enum CloseReason {
     /// The stream is no longer needed.
     DONE,
     /// The other side did not complete the handshake in time.
-    SILENT,
+    HANDSHAKE_TIMEOUT,
     /// The handshake was rejected.
     HANDSHAKE_REJECTED,
     /// The received data is invalid.

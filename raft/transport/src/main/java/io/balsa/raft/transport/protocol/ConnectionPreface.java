@@ -20,7 +20,7 @@ public enum ConnectionPreface implements ProtocolDetector {
 
     private static final String REMEDY = "give all members the same raft.transport";
     private static final byte TLS_HANDSHAKE = 0x16;
-    private static final int TOLD_BYTES_MAX = 16;
+    private static final int LOGGED_BYTES_MAX = 16;
 
     /// A constant of HTTP/2 (RFC 9113 §6.5, §6.8, §7).
     private static final int FRAME_SETTINGS = 4;
@@ -29,73 +29,73 @@ public enum ConnectionPreface implements ProtocolDetector {
     private static final int HTTP_1_1_REQUIRED = 13;
 
     private final String setting;
-    private final String spoken;
-    private final String opening;
+    private final String description;
+    private final String preface;
 
-    ConnectionPreface(String setting, String spoken, String opening) {
+    ConnectionPreface(String setting, String description, String preface) {
         this.setting = setting;
-        this.spoken = spoken;
-        this.opening = opening;
+        this.description = description;
+        this.preface = preface;
     }
 
     /// The first bytes that the dialling side sends.
-    public String opening() {
-        return opening;
+    public String preface() {
+        return preface;
     }
 
     /// Accepts only members.
     @Override
-    public Verdict judge(ByteBuf heard) {
-        var verdict = judgeMember(heard);
+    public Verdict detect(ByteBuf received) {
+        var verdict = detectMember(received);
         return verdict == null
-                ? new Verdict.Rejected(guess(heard), Unpooled.EMPTY_BUFFER)
+                ? new Verdict.Rejected(guess(received), Unpooled.EMPTY_BUFFER)
                 : verdict;
     }
 
     /// Classifies the first bytes of a connection to a member that uses this protocol. Null if they
     /// belong to none of the three protocols.
-    public @Nullable Verdict judgeMember(ByteBuf heard) {
-        var isUnclear = false;
-        for (var preface : values()) {
-            var length = Math.min(heard.readableBytes(), preface.opening.length());
-            if (preface.opening.startsWith(text(heard, length))) {
-                if (length == preface.opening.length()) {
-                    return preface == this ? new Verdict.Accepted() : turnAway(preface);
+    public @Nullable Verdict detectMember(ByteBuf received) {
+        var needsMoreBytes = false;
+        for (var candidate : values()) {
+            var length = Math.min(received.readableBytes(), candidate.preface.length());
+            if (candidate.preface.startsWith(text(received, length))) {
+                if (length == candidate.preface.length()) {
+                    return candidate == this ? new Verdict.Accepted() : reject(candidate);
                 }
-                isUnclear = true;
+                needsMoreBytes = true;
             }
         }
-        return isUnclear ? new Verdict.NeedMoreBytes() : null;
+        return needsMoreBytes ? new Verdict.NeedMoreBytes() : null;
     }
 
-    private Verdict turnAway(ConnectionPreface other) {
+    private Verdict reject(ConnectionPreface other) {
         var why =
                 "it speaks %s, as a member with raft.transport = \"%s\" does; %s"
-                        .formatted(other.spoken, other.setting, REMEDY);
-        return new Verdict.Rejected(why, farewell(other));
+                        .formatted(other.description, other.setting, REMEDY);
+        return new Verdict.Rejected(why, closeMessage(other));
     }
 
     /// gRPC starts sending HTTP/2 immediately, so no error can be sent in another protocol.
-    private ByteBuf farewell(ConnectionPreface other) {
+    private ByteBuf closeMessage(ConnectionPreface other) {
         if (this == GRPC) {
             return Unpooled.EMPTY_BUFFER;
         }
-        var words = "this member has raft.transport = \"%s\": %s".formatted(setting, REMEDY);
-        return other == GRPC ? goAway(words) : badRequest(words);
+        var message = "this member has raft.transport = \"%s\": %s".formatted(setting, REMEDY);
+        return other == GRPC ? goAway(message) : badRequest(message);
     }
 
     /// An empty SETTINGS frame, then a GOAWAY with the reason.
-    private static ByteBuf goAway(String words) {
+    private static ByteBuf goAway(String message) {
         var frames = Unpooled.buffer();
         frames.writeMedium(0).writeByte(FRAME_SETTINGS).writeByte(0).writeInt(0);
-        frames.writeMedium(2 * Integer.BYTES + words.length());
+        frames.writeMedium(2 * Integer.BYTES + message.length());
         frames.writeByte(FRAME_GOAWAY).writeByte(0).writeInt(0);
-        frames.writeInt(0).writeInt(HTTP_1_1_REQUIRED).writeCharSequence(words, US_ASCII);
+        frames.writeInt(0).writeInt(HTTP_1_1_REQUIRED).writeCharSequence(message, US_ASCII);
         return frames;
     }
 
-    private static ByteBuf badRequest(String words) {
-        var answer =
+    private static ByteBuf badRequest(String message) {
+        var response =
                 """
                 HTTP/1.1 400 Bad Request\r
                 Content-Type: text/plain; charset=utf-8\r
@@ -104,25 +104,26 @@ public enum ConnectionPreface implements ProtocolDetector {
                 \r
                 %s\
                 """
-                        .formatted(words.length(), words);
-        return Unpooled.copiedBuffer(answer, US_ASCII);
+                        .formatted(message.length(), message);
+        return Unpooled.copiedBuffer(response, US_ASCII);
     }
 
     /// Guesses the kind of client from its first bytes.
-    private String guess(ByteBuf heard) {
-        var length = Math.min(heard.readableBytes(), TOLD_BYTES_MAX);
-        var said = text(heard, length);
-        if (said.contains("HTTP/1") || said.matches("(?s)(GET|POST|PUT|HEAD|DELETE) .*")) {
+    private String guess(ByteBuf received) {
+        var length = Math.min(received.readableBytes(), LOGGED_BYTES_MAX);
+        var prefix = text(received, length);
+        if (prefix.contains("HTTP/1") || prefix.matches("(?s)(GET|POST|PUT|HEAD|DELETE) .*")) {
             return "it speaks HTTP/1, but this is the peer port; clients use the" + " client port";
         }
-        if (heard.getByte(heard.readerIndex()) == TLS_HANDSHAKE) {
+        if (received.getByte(received.readerIndex()) == TLS_HANDSHAKE) {
             return "it speaks TLS, but this port does not; compare the members' TLS" + " settings";
         }
         return "it does not speak %s, its first bytes are %s"
-                .formatted(spoken, ByteBufUtil.hexDump(heard, heard.readerIndex(), length));
+                .formatted(
+                        description, ByteBufUtil.hexDump(received, received.readerIndex(), length));
     }
 
-    private static String text(ByteBuf heard, int length) {
-        return heard.toString(heard.readerIndex(), length, US_ASCII);
+    private static String text(ByteBuf received, int length) {
+        return received.toString(received.readerIndex(), length, US_ASCII);
     }
 }

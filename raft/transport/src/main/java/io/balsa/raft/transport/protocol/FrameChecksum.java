@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.protocol;
 
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import com.google.protobuf.WireFormat;
 
@@ -20,18 +20,18 @@ public final class FrameChecksum {
 
     private FrameChecksum() {}
 
-    /// Writes the field at `place` of `frame`, whose order must be little endian.
-    static void put(int checksum, ByteBuffer frame, int place) {
-        frame.put(place, TAG).putInt(place + 1, checksum);
+    /// Writes the field at `position` of `frame`, whose order must be little endian.
+    static void put(int checksum, ByteBuffer frame, int position) {
+        frame.put(position, TAG).putInt(position + 1, checksum);
     }
 
     /// Checks that `frame` ends with the right checksum.
     public static void verify(byte[] frame) throws MalformedFrame {
         var end = frame.length - FIELD_BYTES;
-        demand(end >= 0 && frame[end] == TAG, "a frame ends with its checksum");
+        require(end >= 0 && frame[end] == TAG, "a frame ends with its checksum");
         var checksum = new CRC32C();
         checksum.update(frame, 0, end);
         var sent = ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).getInt(end + 1);
-        demand(sent == (int) checksum.getValue(), "a frame matches its checksum");
+        require(sent == (int) checksum.getValue(), "a frame matches its checksum");
     }
 }

@@ -17,17 +17,17 @@ public final class GracefulClose {
     private GracefulClose() {}
 
     /// Sends `message`, and then closes `channel`.
-    public static void say(Channel channel, Object words) {
-        channel.writeAndFlush(words).addListener(_ -> hangUp(channel));
+    public static void sendAndClose(Channel channel, Object message) {
+        channel.writeAndFlush(message).addListener(_ -> halfClose(channel));
     }
 
     /// The same from a handler's position in the pipeline, so that later handlers do not see
     /// `message`.
-    public static void say(ChannelHandlerContext context, Object words) {
-        context.writeAndFlush(words).addListener(_ -> hangUp(context.channel()));
+    public static void sendAndClose(ChannelHandlerContext context, Object message) {
+        context.writeAndFlush(message).addListener(_ -> halfClose(context.channel()));
     }
 
-    private static void hangUp(Channel channel) {
+    private static void halfClose(Channel channel) {
         var _ =
                 channel.eventLoop()
                         .schedule(() -> drop(channel), MILLIS_MAX, TimeUnit.MILLISECONDS);

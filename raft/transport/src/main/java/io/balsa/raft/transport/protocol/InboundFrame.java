@@ -7,7 +7,7 @@ import java.util.Arrays;
 /// Collects the bytes of a frame whose length is known. Memory is allocated only for bytes that
 /// have arrived, not for the announced length.
 public final class InboundFrame {
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private final int length;
     private byte[] bytes;
@@ -15,21 +15,21 @@ public final class InboundFrame {
 
     public InboundFrame(int length) {
         this.length = length;
-        this.bytes = new byte[Math.min(length, PIECE_BYTES)];
+        this.bytes = new byte[Math.min(length, CHUNK_BYTES)];
     }
 
     /// Takes the missing bytes from `part`.
     public void add(ByteBuf part) {
         var more = Math.min(length - filled, part.readableBytes());
         if (filled + more > bytes.length) {
-            var room = Math.max(filled + more, Math.min(length, 2 * bytes.length));
-            bytes = Arrays.copyOf(bytes, room);
+            var capacity = Math.max(filled + more, Math.min(length, 2 * bytes.length));
+            bytes = Arrays.copyOf(bytes, capacity);
         }
         part.readBytes(bytes, filled, more);
         filled += more;
     }
 
-    public boolean isWhole() {
+    public boolean isComplete() {
         return filled == length;
     }
 

@@ -14,7 +14,7 @@ public interface InboundStream {
     void rejectOversize(long bytes);
 
     /// Closes the stream because `what` is invalid, and counts the rejection.
-    void refuse(CloseReason closeReason, String what);
+    void reject(CloseReason closeReason, String what);
 
     /// Closes the stream with a reason.
     void close(CloseReason closeReason, String why);

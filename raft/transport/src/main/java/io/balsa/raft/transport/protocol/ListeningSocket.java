@@ -20,7 +20,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
     /// Connected members ping far more often.
     private static final int IDLE_SECONDS = 30;
 
-    private static final long GOODBYE_MILLIS_MAX = 200;
+    private static final long GRACE_MILLIS_MAX = 200;
     private static final long CLOSE_MILLIS_MAX = 1_000;
 
     private final Channel socket;
@@ -40,7 +40,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
             InetSocketAddress address,
             SocketEventLoop eventLoop,
             ChannelHandler connectionFilter,
-            Consumer<Channel> furnish)
+            Consumer<Channel> initializer)
             throws IOException {
         var accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         var bound =
@@ -57,7 +57,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
                                         connection
                                                 .pipeline()
                                                 .addLast(new ReadTimeoutHandler(IDLE_SECONDS));
-                                        furnish.accept(connection);
+                                        initializer.accept(connection);
                                     }
                                 })
                         .bind(address)
@@ -76,7 +76,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
     @Override
     public void close() {
         socket.close().awaitUninterruptibly(CLOSE_MILLIS_MAX);
-        accepted.newCloseFuture().awaitUninterruptibly(GOODBYE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        accepted.newCloseFuture().awaitUninterruptibly(GRACE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         accepted.close().awaitUninterruptibly(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
 }

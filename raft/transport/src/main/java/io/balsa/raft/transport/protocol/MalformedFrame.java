@@ -20,7 +20,7 @@ public final class MalformedFrame extends Exception {
         return why;
     }
 
-    public static void demand(boolean condition, String rule) throws MalformedFrame {
+    public static void require(boolean condition, String rule) throws MalformedFrame {
         if (!condition) {
             throw new MalformedFrame("protocol violation, expected: " + rule);
         }

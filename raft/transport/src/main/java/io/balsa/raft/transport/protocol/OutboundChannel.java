@@ -35,24 +35,24 @@ public final class OutboundChannel {
 
     private final InetSocketAddress address;
     private final SocketSettings sockets;
-    private final FrameWriter speaker;
+    private final FrameWriter writer;
     private final Deque<OutboundFrame> early = new ArrayDeque<>();
-    private @Nullable StreamListener answers;
+    private @Nullable StreamListener listener;
     private @Nullable Channel channel;
     private boolean isConnected;
     private boolean isClosed;
 
-    public OutboundChannel(InetSocketAddress address, SocketSettings sockets, FrameWriter speaker) {
+    public OutboundChannel(InetSocketAddress address, SocketSettings sockets, FrameWriter writer) {
         this.address = address;
         this.sockets = sockets;
-        this.speaker = speaker;
+        this.writer = writer;
     }
 
     /// Connects.
     ///
     /// @param handlers the protocol's handlers, in the order of the pipeline
-    public void open(StreamListener answers, ChannelHandler... handlers) {
-        this.answers = answers;
+    public void open(StreamListener listener, ChannelHandler... handlers) {
+        this.listener = listener;
         var connecting = connect(handlers);
         channel = connecting.channel();
         connecting.addListener((ChannelFuture connected) -> onConnected(connected));
@@ -71,7 +71,7 @@ public final class OutboundChannel {
                             protected void initChannel(Channel dialled) {
                                 var tls = sockets.tls();
                                 if (tls != null) {
-                                    dialled.pipeline().addLast(secured(tls.dialling(), dialled));
+                                    dialled.pipeline().addLast(secured(tls.client(), dialled));
                                 }
                                 dialled.pipeline().addLast(handlers);
                             }
@@ -100,14 +100,14 @@ public final class OutboundChannel {
             return;
         }
         isConnected = true;
-        speaker.onConnected(connected.channel());
+        writer.onConnected(connected.channel());
         early.forEach(this::write);
         early.clear();
     }
 
     /// The listener for inbound events.
-    public StreamListener answers() {
-        return requireNonNull(answers, "the channel is opened before it receives events");
+    public StreamListener listener() {
+        return requireNonNull(listener, "the channel is opened before it receives events");
     }
 
     public boolean isClosed() {
@@ -121,7 +121,7 @@ public final class OutboundChannel {
 
     public void write(OutboundFrame frame) {
         if (isConnected) {
-            speaker.send(frame, requireNonNull(channel));
+            writer.send(frame, requireNonNull(channel));
         } else {
             early.add(frame);
         }
@@ -131,7 +131,7 @@ public final class OutboundChannel {
     public void end(String reason) {
         if (!isClosed) {
             close();
-            answers().onClosed(reason);
+            listener().onClosed(reason);
         }
     }
 

@@ -64,12 +64,12 @@ public final class OutboundFrame {
 
     /// Writes the frame and returns its size. May be called more than once.
     public int drainTo(OutputStream out) throws IOException {
-        var pieces = scratch == null ? ScratchBuffer.forOne(bytes) : scratch;
-        pieces.begin(head, payloadBytes, out);
+        var buffer = scratch == null ? ScratchBuffer.forOne(bytes) : scratch;
+        buffer.begin(head, payloadBytes, out);
         for (var payload : payloads) {
-            pieces.put(payload, out);
+            buffer.put(payload, out);
         }
-        pieces.end(out);
+        buffer.end(out);
         return Math.toIntExact(bytes);
     }
 }

@@ -12,13 +12,13 @@ import java.util.List;
 ///
 /// @param client for outbound connections; the protocol must verify the host name
 /// @param server for inbound connections; the transport installs it
-public record PeerTls(NettyTls dialling, NettyTls listening) {
+public record PeerTls(NettyTls client, NettyTls server) {
     /// Null if members do not use TLS.
-    public static @Nullable PeerTls of(@Nullable Credentials credentials, List<String> spoken) {
+    public static @Nullable PeerTls of(@Nullable Credentials credentials, List<String> protocols) {
         return credentials == null
                 ? null
                 : new PeerTls(
-                        NettyTls.forClient(credentials, spoken),
-                        NettyTls.forServer(credentials, ClientAuth.REQUIRE, spoken));
+                        NettyTls.forClient(credentials, protocols),
+                        NettyTls.forServer(credentials, ClientAuth.REQUIRE, protocols));
     }
 }

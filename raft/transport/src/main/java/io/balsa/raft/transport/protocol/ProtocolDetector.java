@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 public interface ProtocolDetector {
     /// Classifies the first bytes of a connection, without consuming them. Called again with more
     /// bytes as long as the verdict is [Verdict.NeedMoreBytes].
-    Verdict judge(ByteBuf heard);
+    Verdict detect(ByteBuf received);
 
     /// What to do with a connection.
     sealed interface Verdict {
@@ -22,6 +22,6 @@ public interface ProtocolDetector {
         /// @param why the reason, for the log
         /// @param closeMessage what to send before closing, in a protocol that the other side
         ///   should understand; may be empty
-        record Rejected(String why, ByteBuf farewell) implements Verdict {}
+        record Rejected(String why, ByteBuf closeMessage) implements Verdict {}
     }
 }

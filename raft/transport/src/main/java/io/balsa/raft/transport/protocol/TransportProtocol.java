@@ -42,7 +42,7 @@ public interface TransportProtocol {
     interface OutboundStream extends FrameStream {
         /// Connects. All events are reported to `listener`, on the event loop. Frames may be
         /// written immediately.
-        void open(StreamListener answers);
+        void open(StreamListener listener);
     }
 
     /// Events of a stream, reported on the transport's event loop.

@@ -63,13 +63,13 @@ final class AddressBook {
     }
 
     /// The addresses in the log of `group` have changed.
-    void introduce(GroupId group, SortedMap<MemberId, String> addresses) {
+    void setMembership(GroupId group, SortedMap<MemberId, String> addresses) {
         memberships.put(group, new TreeMap<>(addresses));
     }
 
     /// Records the address that `member` advertised when it connected. Returns false if it is
     /// unchanged.
-    boolean meet(MemberId member, PeerAddress address) {
+    boolean onAdvertised(MemberId member, PeerAddress address) {
         return !address.equals(callers.put(member, address));
     }
 

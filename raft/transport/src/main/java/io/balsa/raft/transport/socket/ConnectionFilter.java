@@ -49,39 +49,38 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         var connection = (Channel) accepted;
-        if (connection.remoteAddress() == null || (connections.isFull() && !makeRoom(connection))) {
+        if (connection.remoteAddress() == null || (connections.isFull() && !evictFor(connection))) {
             connection.unsafe().closeForcibly(); // Already closed, or over the limit.
             return;
         }
         connections.add(connection);
         if (tls != null) {
-            var handler = tls.listening().handler(connection.alloc(), timeoutNanos);
+            var handler = tls.server().handler(connection.alloc(), timeoutNanos);
             connection.pipeline().addLast(handler);
         }
-        connection.pipeline().addLast(new Greeting());
+        connection.pipeline().addLast(new PrefaceCheck());
         context.fireChannelRead(connection);
     }
 
     /// Evicts a connection. Returns whether there is capacity now.
-    private boolean makeRoom(Channel newest) {
-        var places = "the limit of %d connections is reached".formatted(connections.max());
-        var weakest = connections.takeWeakest();
-        if (weakest == null) {
-            turnAway(newest, "connections", places + ", and all belong to known members");
+    private boolean evictFor(Channel newest) {
+        var limit = "the limit of %d connections is reached".formatted(connections.max());
+        var victim = connections.takeVictim();
+        if (victim == null) {
+            reject(newest, "connections", limit + ", and all belong to known members");
             return false;
         }
-        turnAway(
-                weakest,
+        reject(
+                victim,
                 "connections",
-                places
+                limit
                         + ", so this one was evicted for a newer one; find out what opens"
                         + " so many");
-        weakest.unsafe()
-                .close(weakest.voidPromise()); // Skips TLS's close_notify, which takes time.
+        victim.unsafe().close(victim.voidPromise()); // Skips TLS's close_notify, which takes time.
         return true;
     }
 
-    private void turnAway(Channel connection, String subject, String why) {
+    private void reject(Channel connection, String subject, String why) {
         counters.connectionsRejected.increment();
         rateLimitedLog.warn(
                 subject,
@@ -92,22 +91,21 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     }
 
     /// Waits for the connection preface, and removes itself once it is accepted.
-    private final class Greeting extends ByteToMessageDecoder {
-        private @Nullable Future<?> patience;
-        private boolean isTurnedAway;
+    private final class PrefaceCheck extends ByteToMessageDecoder {
+        private @Nullable Future<?> timeout;
+        private boolean isRejected;
 
         @Override
         public void channelActive(ChannelHandlerContext context) throws Exception {
-            patience =
+            timeout =
                     context.executor()
-                            .schedule(
-                                    () -> onImpatient(context), timeoutNanos, TimeUnit.NANOSECONDS);
+                            .schedule(() -> onTimeout(context), timeoutNanos, TimeUnit.NANOSECONDS);
             super.channelActive(context);
         }
 
-        private void onImpatient(ChannelHandlerContext context) {
-            if (!isTurnedAway) {
-                turnAway(context.channel(), "silence", "it sent nothing before the timeout");
+        private void onTimeout(ChannelHandlerContext context) {
+            if (!isRejected) {
+                reject(context.channel(), "silence", "it sent nothing before the timeout");
             }
             var _ = context.close();
         }
@@ -116,10 +114,10 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof SslHandshakeCompletionEvent handshake
                     && !handshake.isSuccess()
-                    && !isTurnedAway) {
-                isTurnedAway = true;
+                    && !isRejected) {
+                isRejected = true;
                 var why = TlsFailures.explain(handshake.cause());
-                turnAway(
+                reject(
                         context.channel(),
                         "tls",
                         why.orElse("it disconnected during the TLS handshake"));
@@ -137,35 +135,35 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            if (isTurnedAway) {
+            if (isRejected) {
                 in.skipBytes(in.readableBytes());
                 return;
             }
-            switch (detector.judge(in)) {
+            switch (detector.detect(in)) {
                 case Verdict.NeedMoreBytes() -> {}
                 case Verdict.Accepted() -> context.pipeline().remove(this);
-                case Verdict.Rejected(var why, var farewell) -> {
+                case Verdict.Rejected(var why, var closeMessage) -> {
                     in.skipBytes(in.readableBytes());
-                    isTurnedAway = true;
-                    turnAway(context.channel(), "greeting", why);
-                    sayGoodbye(context, farewell);
+                    isRejected = true;
+                    reject(context.channel(), "preface", why);
+                    closeWith(context, closeMessage);
                 }
             }
         }
 
-        private static void sayGoodbye(ChannelHandlerContext context, ByteBuf farewell) {
-            if (farewell.isReadable()) {
-                GracefulClose.say(context, farewell);
+        private static void closeWith(ChannelHandlerContext context, ByteBuf closeMessage) {
+            if (closeMessage.isReadable()) {
+                GracefulClose.sendAndClose(context, closeMessage);
             } else {
-                farewell.release();
+                closeMessage.release();
                 var _ = context.close();
             }
         }
 
         @Override
         protected void handlerRemoved0(ChannelHandlerContext context) {
-            if (patience != null) {
-                patience.cancel(false);
+            if (timeout != null) {
+                timeout.cancel(false);
             }
         }
     }

@@ -16,14 +16,14 @@ import java.util.Map;
 final class ConnectionLimiter {
     /// What is known about a connection, in eviction order.
     private enum Caller {
-        SILENT,
+        UNIDENTIFIED,
         UNKNOWN_MEMBER,
         KNOWN_MEMBER
     }
 
     private static final class Connection {
         final Channel channel;
-        Caller caller = Caller.SILENT;
+        Caller caller = Caller.UNIDENTIFIED;
 
         Connection(Channel channel) {
             this.channel = channel;
@@ -46,7 +46,7 @@ final class ConnectionLimiter {
     }
 
     /// Removes the connection to evict; null if all belong to known members.
-    @Nullable Channel takeWeakest() {
+    @Nullable Channel takeVictim() {
         Map.Entry<SocketAddress, Connection> first = null;
         for (var entry : connections.entrySet()) {
             if (first == null || entry.getValue().caller.compareTo(first.getValue().caller) < 0) {
@@ -68,7 +68,7 @@ final class ConnectionLimiter {
     }
 
     /// The caller from `address` has completed the handshake, with all required proofs.
-    void onGreeted(Object address, boolean isKnown) {
+    void onIdentified(Object address, boolean isKnown) {
         var connection = connections.get(address);
         if (connection != null) {
             connection.caller = isKnown ? Caller.KNOWN_MEMBER : Caller.UNKNOWN_MEMBER;

@@ -28,10 +28,10 @@ final class FlushScheduler {
     /// Queues `flush` to run on the event loop. Can be called on any thread.
     void add(Runnable flush) {
         waiting.add(flush);
-        askForTurn();
+        schedule();
     }
 
-    private void askForTurn() {
+    private void schedule() {
         if (!isDue.get() && isDue.compareAndSet(false, true)) {
             try {
                 loop.execute(this::serveOne);
@@ -50,7 +50,7 @@ final class FlushScheduler {
         } finally {
             isDue.set(false);
             if (!waiting.isEmpty()) {
-                askForTurn();
+                schedule();
             }
         }
     }

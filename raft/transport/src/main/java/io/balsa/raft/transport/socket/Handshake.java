@@ -39,11 +39,11 @@ record Handshake(
     /// The first message on an outbound connection. Without a secret, also the response on an
     /// inbound one.
     Hello hello(MemberId to, TrafficKind traffic) {
-        var hello = greeting(to.value(), traffic.wire().getNumber());
+        var hello = helloBuilder(to.value(), traffic.wire().getNumber());
         return secret == null ? hello.build() : hello.setNonce(SharedSecret.nonce()).build();
     }
 
-    private Hello.Builder greeting(long to, int traffic) {
+    private Hello.Builder helloBuilder(long to, int traffic) {
         return Hello.newBuilder()
                 .setProtocol(PROTOCOL)
                 .setOldestProtocol(OLDEST_PROTOCOL)
@@ -59,19 +59,19 @@ record Handshake(
     /// The response to `hello` if a secret is required: this member's proof, and `nonce`, which the
     /// caller must use in its own proof.
     Hello challenge(Hello hello, ByteString nonce) {
-        return greeting(hello.getFrom(), hello.getTrafficValue())
+        return helloBuilder(hello.getFrom(), hello.getTrafficValue())
                 .setNonce(nonce)
-                .addAllProofs(requireNonNull(secret).answer(hello, nonce))
+                .addAllProofs(requireNonNull(secret).respond(hello, nonce))
                 .build();
     }
 
     /// The `hello` that the caller sends from now on, with its proof; null if `response` shows that
     /// the other side does not know the secret.
-    @Nullable Hello confirmed(Hello hello, Hello answer) {
+    @Nullable Hello confirmed(Hello hello, Hello response) {
         if (secret == null) {
             return hello;
         }
-        var proof = secret.confirm(hello, answer);
+        var proof = secret.confirm(hello, response);
         return proof == null ? null : hello.toBuilder().addProofs(proof).build();
     }
 
@@ -85,7 +85,7 @@ record Handshake(
     /// accepted.
     ///
     /// @param dialled the member that this side dialled; null on an inbound connection
-    @Nullable String objection(Hello hello, @Nullable MemberId dialled) {
+    @Nullable String rejectionReason(Hello hello, @Nullable MemberId dialled) {
         var newest = hello.getProtocol();
         var oldest = hello.getOldestProtocol();
         if (newest < OLDEST_PROTOCOL || oldest > PROTOCOL) {
@@ -118,12 +118,12 @@ record Handshake(
                     .formatted(from, hello.getTo(), self.member());
         }
         return isAddress(hello.getAddress())
-                ? objectionToSecret(hello, from)
+                ? secretMismatch(hello, from)
                 : ("member %s advertises an address that is not host:port: check its" + " address")
                         .formatted(from);
     }
 
-    private @Nullable String objectionToSecret(Hello hello, MemberId from) {
+    private @Nullable String secretMismatch(Hello hello, MemberId from) {
         if ((secret != null) != SharedSecret.isNonce(hello.getNonce())) {
             var without = secret == null ? self.member() : from;
             return "member %s has no shared secret, and member %s has one: %s"

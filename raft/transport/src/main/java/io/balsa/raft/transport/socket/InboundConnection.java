@@ -1,6 +1,6 @@
 package io.balsa.raft.transport.socket;
 
-import static io.balsa.raft.transport.protocol.MalformedFrame.demand;
+import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 
 import com.google.protobuf.ByteString;
 
@@ -33,7 +33,7 @@ final class InboundConnection implements InboundStream {
     private final InboundConnections inboundConnections;
     private final FrameStream stream;
     private final Object address;
-    private final Future<?> patience;
+    private final Future<?> handshakeTimeout;
     private final ByteString nonce;
     private @Nullable Caller caller;
     private @Nullable Hello admitted;
@@ -47,10 +47,13 @@ final class InboundConnection implements InboundStream {
         this.address = address;
         this.nonce = inboundConnections.nonce();
         var context = inboundConnections.context();
-        this.patience =
+        this.handshakeTimeout =
                 context.loop()
                         .schedule(
-                                () -> close(CloseReason.SILENT, "the handshake timed out"),
+                                () ->
+                                        close(
+                                                CloseReason.HANDSHAKE_TIMEOUT,
+                                                "the handshake timed out"),
                                 context.timing().connectNanos(),
                                 TimeUnit.NANOSECONDS);
     }
@@ -83,11 +86,11 @@ final class InboundConnection implements InboundStream {
         }
         try {
             var frame = Frames.parse(bytes);
-            var greets = caller == null || expected != null;
-            if (greets && !admits(frame.getHello())) {
+            var hasHello = caller == null || expected != null;
+            if (hasHello && !admits(frame.getHello())) {
                 return;
             }
-            var isNew = greets && greet(frame.getHello(), expected);
+            var isNew = hasHello && acceptHello(frame.getHello(), expected);
             if (caller == null) {
                 return;
             }
@@ -95,16 +98,16 @@ final class InboundConnection implements InboundStream {
                 receive(caller.member(), frame);
             }
             if (isNew && !isClosed) {
-                answerGreeting(caller);
+                respondToHello(caller);
             }
         } catch (MalformedFrame e) {
-            refuse(CloseReason.MALFORMED, "a malformed frame: " + e.why());
+            reject(CloseReason.MALFORMED, "a malformed frame: " + e.why());
         }
     }
 
     @Override
     public void rejectOversize(long bytes) {
-        refuse(
+        reject(
                 CloseReason.OVERSIZE,
                 ("a frame of %d bytes, but the limit is %d: give all members the"
                                 + " same frameBytesMax")
@@ -112,10 +115,10 @@ final class InboundConnection implements InboundStream {
     }
 
     @Override
-    public void refuse(CloseReason closeReason, String what) {
+    public void reject(CloseReason closeReason, String what) {
         if (!isClosed) {
             inboundConnections.context().counters().framesRejected.increment();
-            inboundConnections.complain(this, "sent " + what);
+            inboundConnections.warn(this, "sent " + what);
             close(closeReason, what);
         }
     }
@@ -127,21 +130,21 @@ final class InboundConnection implements InboundStream {
             return true;
         }
         var handshake = inboundConnections.context().handshake();
-        var objection = handshake.objection(hello, null);
+        var rejection = handshake.rejectionReason(hello, null);
         var secret = handshake.secret();
-        if (objection == null && secret != null) {
+        if (rejection == null && secret != null) {
             if (hello.getProofsCount() == 0 && challenges++ < CHALLENGES_MAX) {
                 stream.write(Frames.hello(handshake.challenge(hello, nonce)));
                 return false;
             }
             if (!secret.isProven(hello, nonce)) {
-                objection = handshake.wrongSecret(hello.getFrom());
+                rejection = handshake.wrongSecret(hello.getFrom());
             }
         }
-        if (objection != null) {
+        if (rejection != null) {
             inboundConnections.context().counters().handshakesRejected.increment();
-            inboundConnections.complain(this, "was rejected: " + objection);
-            close(CloseReason.HANDSHAKE_REJECTED, objection);
+            inboundConnections.warn(this, "was rejected: " + rejection);
+            close(CloseReason.HANDSHAKE_REJECTED, rejection);
             return false;
         }
         admitted = hello;
@@ -150,35 +153,35 @@ final class InboundConnection implements InboundStream {
     }
 
     /// Returns whether the caller has changed.
-    private boolean greet(Hello hello, @Nullable TrafficKind expected) throws MalformedFrame {
+    private boolean acceptHello(Hello hello, @Nullable TrafficKind expected) throws MalformedFrame {
         var traffic = TrafficKind.of(hello.getTraffic());
-        demand(
+        require(
                 expected == null || traffic == expected,
                 "a frame is sent to the path of its traffic kind");
-        var greeting = new Caller(MemberId.of(hello.getFrom()), traffic);
-        var isNew = !greeting.equals(caller);
+        var sender = new Caller(MemberId.of(hello.getFrom()), traffic);
+        var isNew = !sender.equals(caller);
         if (isNew) {
-            onCaller(greeting, hello.getAddress());
+            onCaller(sender, hello.getAddress());
         }
         return isNew;
     }
 
-    private void onCaller(Caller greeting, String address) {
-        patience.cancel(false);
+    private void onCaller(Caller sender, String address) {
+        handshakeTimeout.cancel(false);
         if (caller != null) {
             inboundConnections.onClosed(caller, this);
         }
-        caller = greeting;
-        inboundConnections.onOpen(greeting, address, this);
+        caller = sender;
+        inboundConnections.onOpen(sender, address, this);
     }
 
     /// With a secret, the challenge was already the response.
-    private void answerGreeting(Caller greeting) {
+    private void respondToHello(Caller sender) {
         var handshake = inboundConnections.context().handshake();
         if (handshake.secret() != null) {
             return;
         }
-        stream.write(Frames.hello(handshake.hello(greeting.member(), greeting.traffic())));
+        stream.write(Frames.hello(handshake.hello(sender.member(), sender.traffic())));
     }
 
     private void receive(MemberId from, Frame frame) throws MalformedFrame {
@@ -188,12 +191,12 @@ final class InboundConnection implements InboundStream {
             inboundConnections.deliver(from, message);
         }
         if (frame.getPing() != 0) {
-            answer(frame.getPing());
+            echoPing(frame.getPing());
         }
     }
 
     /// A member has one ping outstanding at a time, so the stream should always be writable.
-    private void answer(long ping) {
+    private void echoPing(long ping) {
         if (stream.isReady()) {
             stream.write(Frames.ping(ping));
         } else {
@@ -212,7 +215,7 @@ final class InboundConnection implements InboundStream {
     @Override
     public void onEnd() {
         isClosed = true;
-        patience.cancel(false);
+        handshakeTimeout.cancel(false);
         if (caller != null) {
             inboundConnections.onClosed(caller, this);
         }

@@ -64,15 +64,15 @@ final class InboundConnections implements InboundStreams {
     ///
     /// @param address the address that the caller advertises
     void onOpen(InboundConnection.Caller caller, String address, InboundConnection stream) {
-        connections.onGreeted(stream.address(), routes.isKnown(caller.member()));
+        connections.onIdentified(stream.address(), routes.isKnown(caller.member()));
         var before = streams.put(caller, stream);
         if (before != null) {
-            complain(stream, "replaced " + before + "; check for duplicate member ids");
+            warn(stream, "replaced " + before + "; check for duplicate member ids");
             before.close(
                     CloseReason.REPLACED, "replaced by a newer connection from the same member");
         }
-        routes.meet(caller.member(), address);
-        routes.hurry(caller.member());
+        routes.onAdvertised(caller.member(), address);
+        routes.reconnectNow(caller.member());
     }
 
     void onClosed(InboundConnection.Caller caller, InboundConnection stream) {
@@ -92,7 +92,7 @@ final class InboundConnections implements InboundStreams {
         receivers.deliver(from, message);
     }
 
-    void complain(InboundConnection stream, String what) {
+    void warn(InboundConnection stream, String what) {
         rateLimitedLog.warn("stream", stream + " " + what);
     }
 }

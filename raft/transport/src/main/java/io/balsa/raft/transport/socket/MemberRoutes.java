@@ -87,31 +87,33 @@ final class MemberRoutes {
         rateLimitedLog.warn(
                 "unknown members",
                 "dropping messages for member %s, whose address is not known".formatted(member));
-        context.execute(() -> receivers.tellUnreachable(member));
+        context.execute(() -> receivers.notifyUnreachable(member));
     }
 
     /// Reports ongoing outages to a group that has just joined.
-    void tellOutages(GroupId group) {
+    void notifyOutages(GroupId group) {
         context.execute(() ->
                 routes.forEach((member, route) -> {
                     if (route.reachability.isBroken()) {
-                        receivers.tellUnreachable(member, group);
+                        receivers.notifyUnreachable(member, group);
                     }
                 }));
     }
 
     /// Addresses have changed. Connections to unchanged addresses stay.
-    synchronized void learn(Consumer<AddressBook> news) {
+    synchronized void learn(Consumer<AddressBook> change) {
         if (!isClosed) {
-            news.accept(book);
+            change.accept(book);
             update(book.addresses());
         }
     }
 
     /// Records the address that `member` advertised, which the handshake has validated. Called on
     /// the event loop.
-    synchronized void meet(MemberId member, String address) {
-        if (!isClosed && !address.isEmpty() && book.meet(member, PeerAddress.parse(address))) {
+    synchronized void onAdvertised(MemberId member, String address) {
+        if (!isClosed
+                && !address.isEmpty()
+                && book.onAdvertised(member, PeerAddress.parse(address))) {
             update(book.addresses());
         }
     }
@@ -168,10 +170,10 @@ final class MemberRoutes {
     }
 
     /// Skips the backoff, and reconnects to `member` now. Called on the event loop.
-    void hurry(MemberId member) {
+    void reconnectNow(MemberId member) {
         var route = routes.get(member);
         if (route != null) {
-            route.each(TrafficSender::hurry);
+            route.each(TrafficSender::reconnectNow);
         }
     }
 }

@@ -23,7 +23,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         /// The handshake has succeeded, and the member accepts messages.
         ///
         /// @param response its side of the handshake
-        void onOpen(Hello answer);
+        void onOpen(Hello response);
 
         /// The connection is writable again after [OutboundConnection#isReady()] was false.
         void onReady();
@@ -42,12 +42,12 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     private boolean open;
     private boolean closed;
     private long pingsSent;
-    private long pingsAnswered;
+    private long pingsAcknowledged;
     private long pingSentAt;
 
     /// How many checks found the ping outstanding; there is one ping at a time. Counts checks
     /// rather than time, so that a process that was paused does not blame its peers.
-    private int unanswered;
+    private int missedChecks;
 
     OutboundConnection(
             ConnectionContext context,
@@ -110,18 +110,18 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
             if (open) {
                 onPing(frame.getPing());
             } else {
-                greet(frame);
+                completeHandshake(frame);
             }
         } catch (MalformedFrame e) {
             end("it sent a malformed frame: " + e.why());
         }
     }
 
-    private void greet(Frame frame) {
-        var objection = context.handshake().objection(frame.getHello(), member);
-        if (objection != null) {
+    private void completeHandshake(Frame frame) {
+        var rejection = context.handshake().rejectionReason(frame.getHello(), member);
+        if (rejection != null) {
             context.counters().handshakesRejected.increment();
-            end(objection);
+            end(rejection);
             return;
         }
         var confirmed = context.handshake().confirmed(hello, frame.getHello());
@@ -141,19 +141,19 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         owner.onOpen(frame.getHello());
     }
 
-    private void onPing(long answered) {
-        if (answered > pingsAnswered) {
-            pingsAnswered = answered;
+    private void onPing(long ping) {
+        if (ping > pingsAcknowledged) {
+            pingsAcknowledged = ping;
             context.counters().roundTrips.record(System.nanoTime() - pingSentAt, 1);
         }
     }
 
     private void ping() {
-        if (pingsAnswered == pingsSent) {
-            unanswered = 0;
+        if (pingsAcknowledged == pingsSent) {
+            missedChecks = 0;
             pingSentAt = System.nanoTime();
             stream.write(Frames.bare(head().setPing(++pingsSent)));
-        } else if (++unanswered >= context.timing().pingsMissedMax()) {
+        } else if (++missedChecks >= context.timing().pingsMissedMax()) {
             end("it stopped responding to pings");
         }
     }

@@ -32,7 +32,7 @@ final class Reachability {
     private final Logger log;
     private final Set<TrafficKind> connected = EnumSet.noneOf(TrafficKind.class);
     private final Set<TrafficKind> broken = EnumSet.noneOf(TrafficKind.class);
-    private @Nullable String told;
+    private @Nullable String loggedReason;
 
     /// Any thread may read it.
     private volatile @Nullable PeerAddress clientAddress;
@@ -58,17 +58,17 @@ final class Reachability {
 
     /// Records the member's application version and client address. They are accepted only on an
     /// outbound connection to its known address; otherwise a non-member could redirect clients.
-    void onAnswer(Hello answer) {
-        applicationVersion = answer.getApplicationVersion();
-        onClientAddress(answer.getClientAddress());
+    void onHello(Hello response) {
+        applicationVersion = response.getApplicationVersion();
+        onClientAddress(response.getClientAddress());
     }
 
-    void onClientAddress(String said) {
-        if (said.isEmpty() || said.length() > ADDRESS_CHARACTERS_MAX) {
+    void onClientAddress(String advertised) {
+        if (advertised.isEmpty() || advertised.length() > ADDRESS_CHARACTERS_MAX) {
             return;
         }
         try {
-            clientAddress = PeerAddress.parse(said);
+            clientAddress = PeerAddress.parse(advertised);
         } catch (IllegalArgumentException _) {
             log.debug("member {} advertised an invalid client address", member);
         }
@@ -96,8 +96,8 @@ final class Reachability {
 
     /// A flapping connection is one incident.
     private void onSteady(long seen) {
-        if (seen == changes && told != null) {
-            told = null;
+        if (seen == changes && loggedReason != null) {
+            loggedReason = null;
             log.info("member {} at {} is reachable again", member, addresses);
         }
     }
@@ -108,7 +108,7 @@ final class Reachability {
         connected.remove(traffic);
         report(PrintableText.of(reason));
         if (broken.add(traffic)) {
-            receivers.tellUnreachable(member);
+            receivers.notifyUnreachable(member);
         }
     }
 
@@ -118,16 +118,16 @@ final class Reachability {
 
     private void report(String reason) {
         var subject = "unreachable " + member;
-        if (told == null) {
+        if (loggedReason == null) {
             log.warn("member {} at {} is unreachable: {}", member, addresses, reason);
             rateLimitedLog.suppress(subject);
-            told = reason;
-        } else if (!reason.equals(told)
+            loggedReason = reason;
+        } else if (!reason.equals(loggedReason)
                 && rateLimitedLog.warn(
                         subject,
                         "member %s at %s is still unreachable: %s"
                                 .formatted(member, addresses, reason))) {
-            told = reason;
+            loggedReason = reason;
         } else {
             log.debug("member {} at {} is still unreachable: {}", member, addresses, reason);
         }
@@ -139,20 +139,20 @@ final class Reachability {
                 "overflow " + member,
                 ("the send queue for member %s at %s is full; some messages were" + " dropped")
                         .formatted(member, addresses));
-        receivers.tellUnreachable(member);
+        receivers.notifyUnreachable(member);
     }
 
     /// A message is too large to be sent. Receivers are notified only as often as it is logged;
     /// otherwise a sender that retries immediately would loop forever.
     void onOversize(long bytes, int bytesMax) {
-        var isNews =
+        var isLogged =
                 rateLimitedLog.warn(
                         "oversize " + member,
                         ("dropped a message of %d bytes to member %s, because the limit is"
                                         + " %d: raise frameBytesMax on all members")
                                 .formatted(bytes, member, bytesMax));
-        if (isNews) {
-            receivers.tellUnreachable(member);
+        if (isLogged) {
+            receivers.notifyUnreachable(member);
         }
     }
 }

@@ -49,12 +49,12 @@ final class Receivers {
         }
     }
 
-    void tellUnreachable(MemberId member) {
+    void notifyUnreachable(MemberId member) {
         receivers.values().forEach(receiver -> guarded(() -> receiver.onUnreachable(member)));
     }
 
     /// The same for one group, if it is still joined.
-    void tellUnreachable(MemberId member, GroupId group) {
+    void notifyUnreachable(MemberId member, GroupId group) {
         var receiver = receivers.get(group);
         if (receiver != null) {
             guarded(() -> receiver.onUnreachable(member));

@@ -50,10 +50,10 @@ final class SendQueue {
     /// Removes enough messages for one frame; none if the queue is empty.
     synchronized List<OutboundMessage> take() {
         var taken = new ArrayList<OutboundMessage>();
-        var room = (long) limits.frameBytesTarget();
+        var remaining = (long) limits.frameBytesTarget();
         for (var next = messages.peek(); next != null; next = messages.peek()) {
-            room -= next.bytes();
-            if (room < 0 && !taken.isEmpty()) {
+            remaining -= next.bytes();
+            if (remaining < 0 && !taken.isEmpty()) {
                 break;
             }
             taken.add(messages.remove());

@@ -46,7 +46,7 @@ public final class SocketTransport implements Transport {
     private final Receivers receivers = new Receivers();
     private final MemberRoutes routes;
     private final InboundConnections inboundConnections;
-    private final TransportProtocol.Acceptor listening;
+    private final TransportProtocol.Acceptor acceptor;
     private final AtomicReference<String> advertised = new AtomicReference<>("");
     private final AtomicReference<String> clientAddress = new AtomicReference<>("");
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -79,7 +79,7 @@ public final class SocketTransport implements Transport {
         this.routes = new MemberRoutes(context, receivers, rateLimitedLog);
         this.inboundConnections =
                 new InboundConnections(context, receivers, routes, rateLimitedLog);
-        this.listening = listen(protocol, listen, sockets);
+        this.acceptor = listen(protocol, listen, sockets);
         if (!new InetSocketAddress(listen.host(), 0).getAddress().isAnyLocalAddress()) {
             advertise(new PeerAddress(listen.host(), port()));
         }
@@ -128,7 +128,7 @@ public final class SocketTransport implements Transport {
 
     /// The port on which this transport listens. If port 0 was requested, the one that was chosen.
     public int port() {
-        return listening.port();
+        return acceptor.port();
     }
 
     /// Replaces the configured addresses of the other members. Addresses in the groups' logs
@@ -201,7 +201,7 @@ public final class SocketTransport implements Transport {
     public Link join(GroupId group, Receiver receiver) {
         receivers.join(group, receiver);
         routes.learn(book -> book.join(group));
-        routes.tellOutages(group);
+        routes.notifyOutages(group);
         return new GroupLink(group, receiver);
     }
 
@@ -212,7 +212,7 @@ public final class SocketTransport implements Transport {
         }
         routes.close();
         inboundConnections.close();
-        listening.close();
+        acceptor.close();
         eventLoop.close();
     }
 
@@ -234,7 +234,7 @@ public final class SocketTransport implements Transport {
         @Override
         public void members(SortedMap<MemberId, String> addresses) {
             if (isOpen.get()) {
-                routes.learn(book -> book.introduce(group, addresses));
+                routes.learn(book -> book.setMembership(group, addresses));
             }
         }
 

@@ -96,7 +96,7 @@ final class TrafficSender implements OutboundConnection.Owner {
             return;
         }
         if (resolved == null) {
-            onBroken("cannot resolve the host name " + address.host() + "");
+            onBroken("cannot resolve the host name " + address.host());
             return;
         }
         connection =
@@ -105,17 +105,17 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     /// Skips the backoff and reconnects now, because the member has shown that it is up.
-    void hurry() {
+    void reconnectNow() {
         if (redial != null && redial.cancel(false)) {
             dial();
         }
     }
 
     @Override
-    public void onOpen(Hello answer) {
+    public void onOpen(Hello response) {
         isOpen = true;
         attempts = (attempts - 1) % addresses.count(); // Try this address first next time.
-        reachability.onAnswer(answer);
+        reachability.onHello(response);
         openedAt = System.nanoTime();
         reachability.onConnected(traffic);
         flush();

@@ -42,8 +42,8 @@ final class TransportRuntime implements NodeRuntime {
     }
 
     @Override
-    public void callBack(Runnable answer) {
-        others.callBack(answer);
+    public void callBack(Runnable completion) {
+        others.callBack(completion);
     }
 
     @Override
@@ -76,13 +76,13 @@ final class TransportRuntime implements NodeRuntime {
         @Override
         public void wake() {
             if (!isDue.get() && isDue.compareAndSet(false, true)) {
-                askForTurn();
+                schedule();
             }
         }
 
-        private void askForTurn() {
+        private void schedule() {
             try {
-                loop.execute(this::onTurn);
+                loop.execute(this::onScheduled);
             } catch (RejectedExecutionException _) {
                 // The transport was closed, so nothing runs any more.
             }
@@ -90,7 +90,7 @@ final class TransportRuntime implements NodeRuntime {
 
         /// Netty runs all waiting tasks, including new ones, before it reads a socket again: for up
         /// to a second, and longer if they take long.
-        private void onTurn() {
+        private void onScheduled() {
             if (hasRun) {
                 isPostponed = true;
             } else {
@@ -102,7 +102,7 @@ final class TransportRuntime implements NodeRuntime {
             hasRun = false;
             if (isPostponed) {
                 isPostponed = false;
-                askForTurn();
+                schedule();
             }
         }
 

@@ -25,7 +25,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
 
     /// Before that, the connection belongs to the connection filter.
     @Override
-    public void onOpening() {
+    public void onPreface() {
         inbound = inboundStreams.receive(this, channel.remoteAddress());
         TcpFraming.open(channel);
     }
@@ -36,7 +36,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
     }
 
     @Override
-    public void onFarewell(String why) {
+    public void onCloseMessage(String why) {
         inbound().close(CloseReason.DONE, why);
     }
 
@@ -47,13 +47,13 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
 
     /// The connection filter has already rejected connections with the wrong preface.
     @Override
-    public void onStranger() {
+    public void onWrongPreface() {
         var _ = channel.close();
     }
 
     /// The code that responds checks writability itself.
     @Override
-    public void onRoom() {}
+    public void onWritabilityChanged() {}
 
     @Override
     public void onEnd(String reason) {
@@ -78,6 +78,6 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
 
     @Override
     public void close(CloseReason closeReason, String why) {
-        GracefulClose.say(channel, TcpFraming.farewell(why));
+        GracefulClose.sendAndClose(channel, TcpFraming.closeMessage(why));
     }
 }

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 final class OutboundTcpStream
         implements OutboundStream, OutboundChannel.FrameWriter, TcpFrameDecoder.Listener {
     /// Responses are small.
-    private static final int ANSWER_BYTES_MAX = 64 << 10;
+    private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     /// The write buffer's water marks: above the high one, the channel is unwritable until it
     /// drains to the low one. A frame of the target size is written in one go.
@@ -29,8 +29,8 @@ final class OutboundTcpStream
     }
 
     @Override
-    public void open(StreamListener answers) {
-        connection.open(answers, new TcpFrameDecoder(this, ANSWER_BYTES_MAX));
+    public void open(StreamListener listener) {
+        connection.open(listener, new TcpFrameDecoder(this, RESPONSE_BYTES_MAX));
     }
 
     @Override
@@ -55,36 +55,38 @@ final class OutboundTcpStream
     }
 
     @Override
-    public void onOpening() {}
+    public void onPreface() {}
 
     @Override
     public void onFrame(byte[] frame) {
         if (!connection.isClosed()) {
-            connection.answers().onFrame(frame);
+            connection.listener().onFrame(frame);
         }
     }
 
     @Override
-    public void onFarewell(String why) {
+    public void onCloseMessage(String why) {
         onEnd(why);
     }
 
     @Override
     public void onOversize(int bytes) {
-        onEnd("it responded with %d bytes, but the limit is %d".formatted(bytes, ANSWER_BYTES_MAX));
+        onEnd(
+                "it responded with %d bytes, but the limit is %d"
+                        .formatted(bytes, RESPONSE_BYTES_MAX));
     }
 
     @Override
-    public void onStranger() {
+    public void onWrongPreface() {
         onEnd(
                 "it does not respond with frames over TCP: give all members the"
                         + " same raft.transport");
     }
 
     @Override
-    public void onRoom() {
+    public void onWritabilityChanged() {
         if (isReady()) {
-            connection.answers().onReady();
+            connection.listener().onReady();
         }
     }
 

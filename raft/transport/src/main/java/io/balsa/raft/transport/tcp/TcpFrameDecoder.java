@@ -18,35 +18,35 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     /// Receives the decoded input, on the event loop.
     interface Listener {
         /// The other side has sent the right preface.
-        void onOpening();
+        void onPreface();
 
         void onFrame(byte[] frame);
 
         /// The other side is closing the connection, for this reason.
-        void onFarewell(String why);
+        void onCloseMessage(String why);
 
         /// The other side announced an oversized frame. The last call.
         void onOversize(int bytes);
 
         /// The other side uses another protocol. The last call.
-        void onStranger();
+        void onWrongPreface();
 
         /// The channel's writability has changed.
-        void onRoom();
+        void onWritabilityChanged();
 
         /// The connection is closed.
         void onEnd(String reason);
     }
 
-    private static final int FAREWELL_BYTES_MAX = 4 << 10;
+    private static final int CLOSE_MESSAGE_BYTES_MAX = 4 << 10;
 
     private final Listener listener;
     private final int bytesMax;
-    private int openingRead;
+    private int prefaceRead;
     private int headRead;
     private int head;
     private @Nullable InboundFrame content;
-    private boolean isOver;
+    private boolean isClosed;
 
     /// @param bytesMax the largest frame
     TcpFrameDecoder(Listener listener, int bytesMax) {
@@ -58,7 +58,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         var arrived = (ByteBuf) message;
         try {
-            while (arrived.isReadable() && !isOver) {
+            while (arrived.isReadable() && !isClosed) {
                 take(arrived);
             }
         } finally {
@@ -67,27 +67,27 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     private void take(ByteBuf arrived) {
-        if (openingRead < ConnectionPreface.TCP.opening().length()) {
-            takeOpening(arrived.readByte());
+        if (prefaceRead < ConnectionPreface.TCP.preface().length()) {
+            takePreface(arrived.readByte());
         } else if (content == null) {
             takeHead(arrived);
         } else {
             content.add(arrived);
         }
-        if (content != null && content.isWhole()) {
+        if (content != null && content.isComplete()) {
             var bytes = content.bytes();
             content = null;
             onRecord(bytes);
         }
     }
 
-    private void takeOpening(byte next) {
-        var opening = ConnectionPreface.TCP.opening();
-        if (next != opening.charAt(openingRead)) {
-            isOver = true;
-            listener.onStranger();
-        } else if (++openingRead == opening.length()) {
-            listener.onOpening();
+    private void takePreface(byte next) {
+        var preface = ConnectionPreface.TCP.preface();
+        if (next != preface.charAt(prefaceRead)) {
+            isClosed = true;
+            listener.onWrongPreface();
+        } else if (++prefaceRead == preface.length()) {
+            listener.onPreface();
         }
     }
 
@@ -98,8 +98,8 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
         }
         headRead = 0;
         var length = TcpFraming.length(head);
-        if (length > (TcpFraming.isFarewell(head) ? FAREWELL_BYTES_MAX : bytesMax)) {
-            isOver = true;
+        if (length > (TcpFraming.isCloseMessage(head) ? CLOSE_MESSAGE_BYTES_MAX : bytesMax)) {
+            isClosed = true;
             listener.onOversize(length);
         } else {
             content = new InboundFrame(length);
@@ -107,9 +107,9 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     private void onRecord(byte[] bytes) {
-        if (TcpFraming.isFarewell(head)) {
-            isOver = true;
-            listener.onFarewell(PrintableText.brief(new String(bytes, UTF_8)));
+        if (TcpFraming.isCloseMessage(head)) {
+            isClosed = true;
+            listener.onCloseMessage(PrintableText.brief(new String(bytes, UTF_8)));
         } else {
             listener.onFrame(bytes);
         }
@@ -117,7 +117,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        listener.onRoom();
+        listener.onWritabilityChanged();
     }
 
     @Override
@@ -139,7 +139,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     private void end(String reason) {
-        isOver = true;
+        isClosed = true;
         listener.onEnd(reason);
     }
 }

@@ -16,15 +16,15 @@ import io.netty.channel.Channel;
 final class TcpFraming {
     static final int HEAD_BYTES = Integer.BYTES;
 
-    private static final int FAREWELL = 1 << 31;
+    private static final int CLOSE_FLAG = 1 << 31;
 
     private TcpFraming() {}
 
     /// Writes the preface, to be flushed with the next data. Failures go to the pipeline, here and
     /// in the methods below.
     static void open(Channel channel) {
-        var opening = Unpooled.copiedBuffer(ConnectionPreface.TCP.opening(), US_ASCII);
-        var _ = channel.write(opening, channel.voidPromise());
+        var preface = Unpooled.copiedBuffer(ConnectionPreface.TCP.preface(), US_ASCII);
+        var _ = channel.write(preface, channel.voidPromise());
     }
 
     static void send(OutboundFrame frame, Channel channel) {
@@ -35,17 +35,17 @@ final class TcpFraming {
         var _ = channel.writeAndFlush(record, channel.voidPromise());
     }
 
-    static ByteBuf farewell(String why) {
-        var words = Unpooled.copiedBuffer(PrintableText.brief(why), UTF_8);
-        var head = Unpooled.buffer(HEAD_BYTES).writeInt(words.readableBytes() | FAREWELL);
-        return Unpooled.wrappedBuffer(head, words);
+    static ByteBuf closeMessage(String why) {
+        var reason = Unpooled.copiedBuffer(PrintableText.brief(why), UTF_8);
+        var head = Unpooled.buffer(HEAD_BYTES).writeInt(reason.readableBytes() | CLOSE_FLAG);
+        return Unpooled.wrappedBuffer(head, reason);
     }
 
-    static boolean isFarewell(int head) {
-        return (head & FAREWELL) != 0;
+    static boolean isCloseMessage(int head) {
+        return (head & CLOSE_FLAG) != 0;
     }
 
     static int length(int head) {
-        return head & ~FAREWELL;
+        return head & ~CLOSE_FLAG;
     }
 }

@@ -37,10 +37,10 @@ public final class TcpProtocol implements TransportProtocol {
                 address,
                 sockets.eventLoop(),
                 inboundStreams.connectionFilter(ConnectionPreface.TCP),
-                accepted -> furnish(accepted, inboundStreams, sockets.limits().frameBytesMax()));
+                accepted -> initialize(accepted, inboundStreams, sockets.limits().frameBytesMax()));
     }
 
-    private static void furnish(Channel accepted, InboundStreams inboundStreams, int bytesMax) {
+    private static void initialize(Channel accepted, InboundStreams inboundStreams, int bytesMax) {
         accepted.config()
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(READ_BYTES, READ_BYTES, READ_BYTES_MAX));

@@ -27,7 +27,7 @@ class AddressBookTest {
         book.join(GroupId.FIRST);
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1), TWO, only(2)));
 
-        introduce(GroupId.FIRST, Map.of(ONE, "127.0.0.1:1"));
+        setMembership(GroupId.FIRST, Map.of(ONE, "127.0.0.1:1"));
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1)));
     }
 
@@ -38,7 +38,7 @@ class AddressBookTest {
         book.configure(Map.of(ONE, at(1), TWO, at(2)));
         book.join(GroupId.FIRST);
 
-        introduce(GroupId.FIRST, Map.of(ONE, "127.0.0.1:9", TWO, "127.0.0.1:2"));
+        setMembership(GroupId.FIRST, Map.of(ONE, "127.0.0.1:9", TWO, "127.0.0.1:2"));
 
         assertThat(book.addresses())
                 .isEqualTo(Map.of(ONE, PossibleAddresses.of(at(9), at(1)), TWO, only(2)));
@@ -49,7 +49,7 @@ class AddressBookTest {
         book.configure(Map.of(ONE, at(1)));
         book.join(GroupId.FIRST);
 
-        introduce(GroupId.FIRST, Map.of(ONE, "127.0.0.1:9", TWO, "127.0.0.1:1"));
+        setMembership(GroupId.FIRST, Map.of(ONE, "127.0.0.1:9", TWO, "127.0.0.1:1"));
 
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(9), TWO, only(1)));
     }
@@ -61,7 +61,7 @@ class AddressBookTest {
         book.configure(Map.of(ONE, at(2), TWO, at(3)));
         book.join(GroupId.FIRST);
 
-        introduce(
+        setMembership(
                 GroupId.FIRST,
                 Map.of(ONE, "127.0.0.1:1", TWO, "127.0.0.1:2", MemberId.of(3), "127.0.0.1:3"));
 
@@ -75,7 +75,7 @@ class AddressBookTest {
         book.configure(Map.of(TWO, at(2)));
         book.join(GroupId.FIRST);
         book.join(OTHER);
-        introduce(GroupId.FIRST, Map.of(ONE, "10.0.0.9:9"));
+        setMembership(GroupId.FIRST, Map.of(ONE, "10.0.0.9:9"));
         assertThat(book.addresses()).containsOnlyKeys(ONE, TWO);
 
         book.leave(OTHER);
@@ -86,7 +86,7 @@ class AddressBookTest {
     void fallsBackToTheConfigurationWhereTheLogMakesNoSense() {
         book.configure(Map.of(ONE, at(1)));
         book.join(GroupId.FIRST);
-        introduce(GroupId.FIRST, Map.of(ONE, "in process", TWO, "in process"));
+        setMembership(GroupId.FIRST, Map.of(ONE, "in process", TWO, "in process"));
 
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1)));
     }
@@ -94,9 +94,9 @@ class AddressBookTest {
     @Test
     void believesACallerThatNobodyElseKnows() {
         book.configure(Map.of(ONE, at(1)));
-        assertThat(book.meet(ONE, at(7))).isTrue();
-        assertThat(book.meet(TWO, at(8))).isTrue();
-        assertThat(book.meet(TWO, at(8))).isFalse();
+        assertThat(book.onAdvertised(ONE, at(7))).isTrue();
+        assertThat(book.onAdvertised(TWO, at(8))).isTrue();
+        assertThat(book.onAdvertised(TWO, at(8))).isFalse();
 
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1), TWO, only(8)));
     }
@@ -104,14 +104,14 @@ class AddressBookTest {
     @Test
     void forgetsTheFirstOfTooManyCallers() {
         for (var id = 1; id <= 65; id++) {
-            book.meet(MemberId.of(id), at(id));
+            book.onAdvertised(MemberId.of(id), at(id));
         }
 
         assertThat(book.addresses()).hasSize(64).doesNotContainKey(ONE);
     }
 
-    private void introduce(GroupId group, Map<MemberId, String> addresses) {
-        book.introduce(group, new TreeMap<>(addresses));
+    private void setMembership(GroupId group, Map<MemberId, String> addresses) {
+        book.setMembership(group, new TreeMap<>(addresses));
     }
 
     private static PossibleAddresses only(int port) {
