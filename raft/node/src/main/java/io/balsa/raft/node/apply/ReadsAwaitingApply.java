@@ -21,7 +21,7 @@ final class ReadsAwaitingApply {
 
     void add(long index, List<PendingRequest.Read<?>> queries) {
         if (index > lastIndex) {
-            queries.forEach(query -> query.fail(RefusalExceptions.removed()));
+            queries.forEach(query -> query.fail(RejectionExceptions.removed()));
         } else {
             waiting.add(new Reads(index, queries));
         }

@@ -6,7 +6,7 @@ import io.balsa.raft.core.Role;
 import io.balsa.raft.node.GroupMembership.CatchUpProgress;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +49,12 @@ public final class CatchUpWait {
                             ("this member is no longer the leader, so it cannot track the"
                                             + " progress of member %s; retry on the next leader")
                                     .formatted(member))
-                    : RefusalExceptions.asException(
+                    : RejectionExceptions.asException(
                             new ChangeRejection.NotLeader(state.leader()), membership);
         }
         return membership.addresses().containsKey(member)
                 ? null
-                : RefusalExceptions.asException(
+                : RejectionExceptions.asException(
                         new ChangeRejection.UnknownMember(member), membership);
     }
 

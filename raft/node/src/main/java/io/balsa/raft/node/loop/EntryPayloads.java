@@ -30,7 +30,7 @@ final class EntryPayloads {
     private final Applier<?> applier;
     private final Transport.Link link;
     private final EntrySizeTable sizes;
-    private final RecentEntries cache;
+    private final EntryCache cache;
 
     /// Entries that arrived with this iteration's events, staged until the core has decided which
     /// of them to append: single entries, and consecutive runs.
@@ -55,7 +55,7 @@ final class EntryPayloads {
         this.link = link;
         var state = restoredState.state();
         sizes = restoredState.sizes();
-        cache = new RecentEntries(state.log().lastIndex(), entryCacheBytesMax);
+        cache = new EntryCache(state.log().lastIndex(), entryCacheBytesMax);
         dispatchedIndex = state.commitIndex();
     }
 

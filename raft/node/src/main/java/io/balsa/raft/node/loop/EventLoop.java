@@ -16,7 +16,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.ApplyMonitor;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.StageTimer;
@@ -38,7 +38,7 @@ import java.util.List;
 /// they need no locks. It never blocks, and may share the transport's I/O thread. Disk writes go to
 /// [DiskWriter], reads of uncached entries to [LogReader], committed entries to [Applier],
 /// snapshots to their own lanes; their completions come back as inbox items. Futures are completed
-/// on other threads ([CallerReplies]), so that no callback can stall the loop.
+/// on other threads ([FutureCompleter]), so that no callback can stall the loop.
 ///
 /// **Invariants.** The order within an iteration matters:
 ///
@@ -112,7 +112,7 @@ final class EventLoop<R> {
                         restoredState.state(),
                         restoredState.sizes(),
                         setup.environment().random());
-        var replies = new CallerReplies(metrics.counterRecorder(), setup.environment().runtime());
+        var replies = new FutureCompleter(metrics.counterRecorder(), setup.environment().runtime());
         proposals = new PendingProposals<>(setup, raft, lanes, link, replies);
         reads = new PendingReads(lanes.applier(), replies);
         changes = new PendingChanges(raft, replies);

@@ -13,7 +13,7 @@ import io.balsa.raft.node.PeerMessage.ChangeResponse;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ final class ForwardedChanges {
             long now) {
         if (waiting.size() >= WAITING_MAX) {
             var rejection =
-                    RefusalExceptions.overloaded(
+                    RejectionExceptions.overloaded(
                             "changes waiting for the leader", "forwardedChangesMax", WAITING_MAX);
             changes.reply(() -> future.completeExceptionally(rejection));
             return;

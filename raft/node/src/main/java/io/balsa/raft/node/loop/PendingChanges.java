@@ -8,8 +8,8 @@ import io.balsa.raft.core.Raft;
 import io.balsa.raft.node.PeerMessage.ChangeOutcome;
 import io.balsa.raft.node.PeerMessage.GroupChange;
 import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.apply.CallerReplies;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.FutureCompleter;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -22,14 +22,14 @@ import java.util.function.Consumer;
 /// on the event loop only.
 final class PendingChanges {
     private final Raft raft;
-    private final CallerReplies replies;
+    private final FutureCompleter replies;
     private final Map<Long, Consumer<ChangeOutcome>> changes = new HashMap<>();
     private final Map<Long, CompletableFuture<MembershipEntry>> own = new HashMap<>();
     private final Map<Long, CompletableFuture<Void>> permissions = new HashMap<>();
     private final Queue<Runnable> completions = new ArrayDeque<>();
     private long last;
 
-    PendingChanges(Raft raft, CallerReplies replies) {
+    PendingChanges(Raft raft, FutureCompleter replies) {
         this.replies = replies;
         this.raft = raft;
     }
@@ -80,7 +80,7 @@ final class PendingChanges {
     }
 
     private Runnable failing(CompletableFuture<?> future, ChangeRejection reason) {
-        var rejection = RefusalExceptions.asException(reason, raft.membership());
+        var rejection = RejectionExceptions.asException(reason, raft.membership());
         return () -> future.completeExceptionally(rejection);
     }
 

@@ -13,9 +13,9 @@ import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.apply.Applier;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest.Command;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ final class PendingProposals<R> {
     private final Raft raft;
     private final Transport.Link link;
     private final Applier<R> applier;
-    private final CallerReplies replies;
+    private final FutureCompleter replies;
     private final ProposalBatcher batcher;
     private final PendingBytes unapplied = new PendingBytes();
 
@@ -84,7 +84,7 @@ final class PendingProposals<R> {
             Raft raft,
             Lanes<R> lanes,
             Transport.Link link,
-            CallerReplies replies) {
+            FutureCompleter replies) {
         this.setup = setup;
         this.raft = raft;
         this.link = link;
@@ -150,7 +150,7 @@ final class PendingProposals<R> {
     void proposeTogether(Own<R> proposal, Consumer<Event> core) {
         submitGathered(core);
         if (proposal.term() != 0 && proposal.term() != raft.term()) {
-            fail(proposal.callers(), RefusalExceptions.termMismatch(proposal.term()));
+            fail(proposal.callers(), RejectionExceptions.termMismatch(proposal.term()));
         } else {
             submit(proposal, core);
         }
@@ -262,7 +262,7 @@ final class PendingProposals<R> {
     private void onRemoved(long proposal) {
         var mine = own.remove(proposal);
         if (mine != null) {
-            fail(mine.callers(), RefusalExceptions.removed());
+            fail(mine.callers(), RejectionExceptions.removed());
         } else {
             onReject(proposal, new Rejection.NotLeader(null));
         }
@@ -303,7 +303,7 @@ final class PendingProposals<R> {
     void onReject(long proposal, Rejection reason) {
         var mine = own.remove(proposal);
         if (mine != null) {
-            fail(mine.callers(), RefusalExceptions.asException(reason));
+            fail(mine.callers(), RejectionExceptions.asException(reason));
         }
         var theirs = foreign.remove(proposal);
         if (theirs != null) {
@@ -319,7 +319,7 @@ final class PendingProposals<R> {
         }
         var limit = checkForwardingLimits(mine);
         if (limit != null) {
-            fail(mine.callers(), RefusalExceptions.asException(limit));
+            fail(mine.callers(), RejectionExceptions.asException(limit));
             return;
         }
         forwarded.put(proposal, new Forwarded<>(leader, term, expiry, mine));
@@ -349,8 +349,8 @@ final class PendingProposals<R> {
         fail(
                 mine.own().callers(),
                 isTermMismatch
-                        ? RefusalExceptions.termMismatch(mine.own().term())
-                        : RefusalExceptions.asException(message.reason()));
+                        ? RejectionExceptions.termMismatch(mine.own().term())
+                        : RejectionExceptions.asException(message.reason()));
     }
 
     /// Rejects commands that the leader would reject anyway.

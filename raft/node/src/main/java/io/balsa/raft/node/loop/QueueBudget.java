@@ -1,7 +1,7 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class QueueBudget {
     /// @param of what is limited, as in "queued requests"
     public record Limit(String of, String name, long value) {
         public RaftException.Overloaded exceeded() {
-            return RefusalExceptions.overloaded(of, name, value);
+            return RejectionExceptions.overloaded(of, name, value);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.raft.node.loop;
 
 import io.balsa.raft.node.RaftException;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest;
 
 import java.util.Comparator;
@@ -18,11 +18,11 @@ final class RequestTimeouts {
 
     private final PriorityQueue<PendingRequest> requests =
             new PriorityQueue<>(Comparator.comparingLong(PendingRequest::expiry));
-    private final CallerReplies replies;
+    private final FutureCompleter replies;
     private int sweepAt = SWEEP_MIN;
     private long bytesSinceSweep;
 
-    RequestTimeouts(CallerReplies replies) {
+    RequestTimeouts(FutureCompleter replies) {
         this.replies = replies;
     }
 

@@ -4,9 +4,9 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.Applier;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest;
-import io.balsa.raft.node.apply.RefusalExceptions;
+import io.balsa.raft.node.apply.RejectionExceptions;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 /// for the core. Runs on the event loop only.
 public final class PendingReads {
     private final Applier<?> applier;
-    private final CallerReplies replies;
+    private final FutureCompleter replies;
     private final List<PendingRequest.Read<?>> gathered = new ArrayList<>();
     private final List<PendingRequest.Read<?>> gatheredForLease = new ArrayList<>();
     private final Map<Long, List<PendingRequest.Read<?>>> submitted = new HashMap<>();
     private long lastRead;
 
-    public PendingReads(Applier<?> applier, CallerReplies replies) {
+    public PendingReads(Applier<?> applier, FutureCompleter replies) {
         this.applier = applier;
         this.replies = replies;
     }
@@ -57,7 +57,7 @@ public final class PendingReads {
         submitted.put(++lastRead, List.copyOf(queries));
         queries.clear();
         if (isRemoved) {
-            fail(lastRead, RefusalExceptions.removed());
+            fail(lastRead, RejectionExceptions.removed());
         } else {
             core.accept(new Event.ReadRequested(lastRead, lease));
         }
@@ -71,7 +71,7 @@ public final class PendingReads {
     }
 
     public void onReject(long read, Rejection reason) {
-        fail(read, RefusalExceptions.asException(reason));
+        fail(read, RejectionExceptions.asException(reason));
     }
 
     private void fail(long read, RaftException rejection) {

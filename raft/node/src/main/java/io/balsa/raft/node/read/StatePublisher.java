@@ -14,7 +14,7 @@ import io.balsa.raft.node.RaftState.FollowerStatus;
 import io.balsa.raft.node.RaftState.LogState;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.apply.Applier;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.monitor.OperatorLog;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ public final class StatePublisher {
             Raft raft,
             Applier<?> applier,
             Function<MemberId, @Nullable SnapshotTransfer> transfers,
-            CallerReplies replies) {
+            FutureCompleter replies) {
         waits = new StateWaits(replies);
         this.setup = setup;
         this.raft = raft;

@@ -3,7 +3,7 @@ package io.balsa.raft.node.read;
 import io.balsa.raft.node.Await;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class StateWaits {
             CompletableFuture<RaftState> future) {
 
         /// Checks the state. Returns true if the wait has completed or failed.
-        boolean isFinished(RaftState state, long now, CallerReplies replies) {
+        boolean isFinished(RaftState state, long now, FutureCompleter replies) {
             try {
                 if (future.isDone()) {
                     return true;
@@ -60,10 +60,10 @@ public final class StateWaits {
     }
 
     private List<Wait> waiting = new ArrayList<>();
-    private final CallerReplies replies;
+    private final FutureCompleter replies;
     private RaftException.@Nullable Stopped end;
 
-    StateWaits(CallerReplies replies) {
+    StateWaits(FutureCompleter replies) {
         this.replies = replies;
     }
 

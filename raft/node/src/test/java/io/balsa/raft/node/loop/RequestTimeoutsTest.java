@@ -2,7 +2,7 @@ package io.balsa.raft.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.apply.CallerReplies;
+import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.monitor.CounterRecorder;
 import io.balsa.raft.node.runtime.ThreadRuntime;
@@ -17,7 +17,7 @@ class RequestTimeoutsTest {
     void keepsOnlyAFewLargeCommandsThatAreAnswered() {
         var timeouts =
                 new RequestTimeouts(
-                        new CallerReplies(new CounterRecorder(), new ThreadRuntime("test")));
+                        new FutureCompleter(new CounterRecorder(), new ThreadRuntime("test")));
         var large = ByteBuffer.allocate(1 << 20);
         for (var expiry = 1; expiry <= 100; expiry++) {
             var command =

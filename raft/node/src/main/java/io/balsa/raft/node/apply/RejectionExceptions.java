@@ -6,8 +6,8 @@ import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 
 /// Converts a [Rejection] or a [ChangeRejection] into the exception that the caller gets.
-public final class RefusalExceptions {
-    private RefusalExceptions() {}
+public final class RejectionExceptions {
+    private RejectionExceptions() {}
 
     public static RaftException asException(Rejection rejection) {
         return switch (rejection) {

@@ -15,7 +15,7 @@ import java.util.List;
 /// The tail of the log in memory: entries that are not on disk yet and, up to a limit, those that
 /// others may still need. Entries are evicted as early as possible, because the garbage collector
 /// copies everything that survives. Runs on the event loop only.
-final class RecentEntries {
+final class EntryCache {
     private final long bytesMax;
     private Entry[] ring = new Entry[1024];
     private long firstIndex;
@@ -26,7 +26,7 @@ final class RecentEntries {
     private List<Entry> latest = List.of();
 
     /// Starts after `lastIndex`, the last entry that is only on disk.
-    RecentEntries(long lastIndex, long bytesMax) {
+    EntryCache(long lastIndex, long bytesMax) {
         this.bytesMax = bytesMax;
         firstIndex = lastIndex + 1;
         nextIndex = firstIndex;

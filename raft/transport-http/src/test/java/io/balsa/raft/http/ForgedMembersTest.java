@@ -21,7 +21,7 @@ import java.util.Map;
 
 /// Checks that a member remembers and logs little about senders that somebody invents, although it
 /// answers each of them.
-class InventedMembersTest {
+class ForgedMembersTest {
     private static final int INVENTED = 1_000;
 
     @RegisterExtension final CapturedLog log = new CapturedLog(SocketTransport.class);

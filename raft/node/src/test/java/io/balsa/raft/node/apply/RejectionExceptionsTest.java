@@ -8,12 +8,12 @@ import io.balsa.raft.node.LocalGroup;
 import org.junit.jupiter.api.Test;
 
 /// Checks what callers are told when a change is refused.
-class RefusalExceptionsTest {
+class RejectionExceptionsTest {
     @Test
     void namesTheLimitAndWhatToDo() {
         var refusal = new ChangeRejection.TooManyNoOpChanges(1_024);
 
-        var told = RefusalExceptions.asException(refusal, LocalGroup.voters(3));
+        var told = RejectionExceptions.asException(refusal, LocalGroup.voters(3));
 
         assertThat(told.reason()).isEqualTo(refusal);
         assertThat(told.mayHaveHappened()).isFalse();

@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Completes futures on behalf of the event loop: rejections and awaited states. Callbacks run on
 /// other threads, because the event loop must never block.
-public record CallerReplies(CounterRecorder counterRecorder, NodeRuntime runtime) {
+public record FutureCompleter(CounterRecorder counterRecorder, NodeRuntime runtime) {
     /// Completes one future asynchronously.
     public void complete(Runnable completion) {
         runtime.callBack(completion);

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class RecentEntriesTest {
+class EntryCacheTest {
     private static final Entry THIRD = Entry.blank(new EntryId(1, 3));
     private static final Entry FOURTH = Entry.blank(new EntryId(1, 4));
 
-    private final RecentEntries recent = new RecentEntries(2, 1_000);
+    private final EntryCache recent = new EntryCache(2, 1_000);
 
     /// A new leader sends its first entry, which is only in memory, together with older ones, which
     /// are only on disk. The simulator found this case.

@@ -27,7 +27,7 @@ import java.util.Map;
 
 /// Checks which connections are refused, and what both sides report.
 @Timeout(120)
-class HandshakeRefusalTest {
+class HandshakeRejectionTest {
     private static final long CLUSTER = 0xC0FFEE;
     private static final MemberId ONE = MemberId.of(1);
     private static final MemberId TWO = MemberId.of(2);
