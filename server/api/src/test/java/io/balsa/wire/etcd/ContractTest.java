@@ -25,8 +25,8 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Our contract says the same as the one that jetcd, an independent client, was built from. That
-/// one is older: what it does not have is listed here, and everything else must agree.
+/// Compares our copy of etcd's contract with the one that jetcd, an independent client, was built
+/// from. jetcd's is older: what it lacks is listed here, and everything else must match.
 class ContractTest {
     private static final List<FileDescriptor> OURS =
             List.of(

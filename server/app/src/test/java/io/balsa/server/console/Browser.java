@@ -19,7 +19,8 @@ final class Browser implements BeforeAllCallback, AfterEachCallback, AfterAllCal
         chromium = Chromium.start();
         assumeTrue(
                 chromium.isPresent(),
-                "there is no Chromium here to try the console with: install Debian's chromium");
+                "Chromium is not installed, so the console cannot be tested:"
+                        + " install Debian's chromium");
     }
 
     /// See [Chromium#open].
@@ -27,7 +28,7 @@ final class Browser implements BeforeAllCallback, AfterEachCallback, AfterAllCal
         return chromium.orElseThrow().open(target);
     }
 
-    /// Pages that nobody looks at would go on and take time from the next test.
+    /// Open pages would keep polling and slow down the next test.
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
         chromium.orElseThrow().closePages();

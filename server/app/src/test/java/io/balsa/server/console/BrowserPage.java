@@ -20,14 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/// A page in a [Chromium], used as a person would: by what is written on it. Speaks the DevTools
-/// protocol.
+/// A page in [Chromium], driven by its visible text as a user would. Uses the DevTools protocol.
 final class BrowserPage implements WebSocket.Listener {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /// Finds what people see: something to press with this text or label, and a field by its label.
-    /// While a dialog is open, only what is in it.
+    /// Finds visible elements: a button or link by its text or label, and a field by its label.
+    /// While a dialog is open, searches only inside it.
     private static final String FINDERS =
             """
             const seen = element => element.checkVisibility();
@@ -83,7 +82,7 @@ final class BrowserPage implements WebSocket.Listener {
             case "Runtime.consoleAPICalled" -> errors.add(message.at("/params/args").toString());
             case "Log.entryAdded" -> {
                 var entry = message.at("/params/entry");
-                // A lost member is no mistake of the page.
+                // Network errors from a stopped member are expected.
                 if (entry.path("source").asText().equals("security")) {
                     errors.add(entry.toString());
                 }
@@ -92,7 +91,7 @@ final class BrowserPage implements WebSocket.Listener {
         }
     }
 
-    /// What went wrong in the page: exceptions, and violations of its content policy.
+    /// The page's errors: exceptions, and content security policy violations.
     List<String> errors() {
         return errors;
     }
@@ -138,8 +137,8 @@ final class BrowserPage implements WebSocket.Listener {
         return result.at("/result/value");
     }
 
-    /// Waits until an expression is true. Looks at this page: browsers do not draw one behind
-    /// others.
+    /// Waits until an expression is true. Brings the page to the front, because background tabs do
+    /// not render.
     void await(String expression) throws Exception {
         send("Page.bringToFront", Map.of());
         var start = System.nanoTime();
@@ -153,7 +152,7 @@ final class BrowserPage implements WebSocket.Listener {
         }
     }
 
-    /// A page that is being loaded has no answer yet.
+    /// Evaluation fails while the page is loading.
     private boolean isTrue(String expression) throws Exception {
         try {
             return evaluate("Boolean(document.body && (%s))".formatted(expression)).asBoolean();
@@ -167,7 +166,7 @@ final class BrowserPage implements WebSocket.Listener {
         await("text().includes(%s)".formatted(literal(text)));
     }
 
-    /// Waits until there are so many elements.
+    /// Waits until the selector matches `count` elements.
     void awaitCount(String selector, int count) throws Exception {
         await("document.querySelectorAll(%s).length === %d".formatted(literal(selector), count));
     }
@@ -222,12 +221,12 @@ final class BrowserPage implements WebSocket.Listener {
         }
     }
 
-    /// Forgets the files that the browser has kept.
+    /// Clears the browser cache.
     void forgetFiles() throws Exception {
         send("Network.clearBrowserCache", Map.of());
     }
 
-    /// Saves what the page downloads in this folder.
+    /// Saves the page's downloads in this directory.
     void downloadTo(Path folder) throws Exception {
         send(
                 "Page.setDownloadBehavior",
@@ -248,7 +247,7 @@ final class BrowserPage implements WebSocket.Listener {
                         List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
     }
 
-    /// Writes what the window shows as a PNG.
+    /// Saves a screenshot as a PNG.
     void photograph(Path file) throws Exception {
         var picture = send("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
         Files.createDirectories(file.getParent());

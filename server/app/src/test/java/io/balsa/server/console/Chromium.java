@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// A real Chromium without a window. It finds no host but this machine.
+/// A headless Chromium that can resolve no host but this machine.
 final class Chromium implements AutoCloseable {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -63,7 +63,7 @@ final class Chromium implements AutoCloseable {
             line = output.readLine();
         }
         if (line == null) {
-            throw new IOException("Chromium has ended at once");
+            throw new IOException("Chromium exited immediately");
         }
         address = URI.create(line.substring(ADDRESS.length()).replaceFirst("^ws:", "http:"));
         Thread.startVirtualThread(() -> output.lines().forEach(_ -> {}));

@@ -18,7 +18,7 @@ import java.util.Base64;
 
 @Isolated("all members of a process write to one audit log")
 class ConsoleAuditTest {
-    /// The page must not take it for a part of itself.
+    /// The page must not interpret it as HTML.
     private static final String KEY = "<img src=x onerror=alert(1)>";
 
     @RegisterExtension static final Browser BROWSER = new Browser();

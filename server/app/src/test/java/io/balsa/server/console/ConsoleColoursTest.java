@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// Can everybody read the page? The limits are those of WCAG 2.2, level AA.
+/// Checks text contrast against WCAG 2.2, level AA.
 class ConsoleColoursTest {
     private static final Path STYLE =
             Path.of("src/main/resources/io/balsa/server/console/style.css");

@@ -21,8 +21,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 
-/// Every view on small and large screens, in both languages. The pictures are in `target/console`;
-/// those of the documents are copies of them.
+/// Renders every view on small and large screens, in both languages. The screenshots are in
+/// `target/console`; the documentation uses copies of them.
 class ConsoleLayoutTest {
     /// Each view, and what it shows when it is complete.
     private static final List<View> VIEWS =
@@ -46,7 +46,7 @@ class ConsoleLayoutTest {
         }
     }
 
-    /// Things to press or to fill in that readers of screens have no name for.
+    /// Controls that have no accessible name.
     private static final String NAMELESS =
             """
             [...document.querySelectorAll('button, a, input, select, textarea')].filter(seen)

@@ -23,16 +23,15 @@ final class ConsoleMeasurement {
     private static final int ROUNDS = 15;
     private static final int MAX_ROUNDS = 30;
 
-    /// People look at members that have run for a while.
+    /// Measures a warm member, as users would see it.
     private static final int WARM_UP_ROUNDS = 25;
 
-    /// An overview repeats its questions about members and their health after this time.
+    /// The overview polls the member list and health at this interval.
     private static final int CPU_SECONDS = 15;
 
     private static final int KEYS_AT_ONCE = 1_000;
 
-    /// When the sentence on the health of the cluster was painted, in milliseconds since the page
-    /// was asked for.
+    /// When the health summary was painted, in milliseconds since navigation.
     private static final String PAINTED =
             """
             await new Promise(done => new PerformanceObserver(list =>
@@ -48,9 +47,9 @@ final class ConsoleMeasurement {
         this.page = page;
     }
 
-    /// Measures a member that leads a group of its own.
+    /// Measures the console against a single-member cluster.
     ///
-    /// @param arguments the address of a member, the id of its process, and how many keys to search
+    /// @param arguments the member's address, its process id, and the number of keys to search
     public static void main(String[] arguments) throws Exception {
         var member = URI.create(arguments[0]);
         var process = ProcessHandle.of(Long.parseLong(arguments[1])).orElseThrow();
@@ -75,7 +74,7 @@ final class ConsoleMeasurement {
         }
     }
 
-    /// Rounds in which the host of a virtual machine took processor time from it do not count.
+    /// Discards rounds with CPU steal time.
     private void paint(String name, boolean isFirst) throws Exception {
         var times = new ArrayList<Integer>();
         for (var round = 0; round < MAX_ROUNDS && times.size() < ROUNDS; round++) {
@@ -114,7 +113,7 @@ final class ConsoleMeasurement {
         page.awaitText("status");
     }
 
-    /// Open and closed in turns, because Java uses less the longer it runs.
+    /// Alternates between open and closed, because the JVM uses less CPU as it warms up.
     private void processor(ProcessHandle process) throws Exception {
         page.go(member.resolve("/console/"));
         pause(CPU_SECONDS);
@@ -131,7 +130,7 @@ final class ConsoleMeasurement {
             closed += isOpen ? 0 : used;
         }
         System.out.println(
-                "processor of the member: %.2f %% of a core with an open overview, %.2f %% without"
+                ("member CPU: %.2f %% of a core with an open overview, %.2f %%" + " without")
                         .formatted(open, closed));
     }
 

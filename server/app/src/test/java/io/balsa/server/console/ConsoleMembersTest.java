@@ -64,7 +64,7 @@ class ConsoleMembersTest {
         page.awaitText("Continue at " + servers.get(next - 1).clientAddress());
     }
 
-    /// When the third member is added, the members are no longer the first ones.
+    /// When the third member is added, the membership is no longer the initial one.
     @Test
     void addsMembersThatJoinWithTheCommandItShows() throws Exception {
         var addresses = FreePorts.choose(3).stream().map(port -> "127.0.0.1:" + port).toList();
@@ -80,7 +80,7 @@ class ConsoleMembersTest {
         var third = start(addLearner(page, addresses.get(2)));
         TestMembers.await(() -> third.state().appliedIndex() == first.state().lastEntry().index());
         page.press("Promote 3");
-        // The leader refuses until it has heard that the member is up to date.
+        // The leader rejects this until it knows that the member has caught up.
         page.press("Promote");
         page.await("(named('Promote')?.click(), !document.querySelector('dialog'))");
 
@@ -193,7 +193,7 @@ class ConsoleMembersTest {
         assertThat(page.errors()).isEmpty();
     }
 
-    /// Carries out the change of the dialog that shows this command.
+    /// Confirms the dialog that shows this command.
     private static void confirm(BrowserPage page, String verb, String command) throws Exception {
         page.await(
                 "document.querySelector('dialog[open] code').textContent === "
@@ -209,8 +209,8 @@ class ConsoleMembersTest {
         }
     }
 
-    /// Whenever a token ends, the page gets another one while somebody uses it. A new password ends
-    /// all tokens, also if it is the same.
+    /// While the page is in use, it renews an expired token. A password change invalidates all
+    /// tokens, even if the password is the same.
     @Test
     void asksWhoYouAreAgainAfterHalfAnHourWithoutATouch() throws Exception {
         var server = members.alone();

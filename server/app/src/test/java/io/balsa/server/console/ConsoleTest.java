@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What the console shows of one member, and changes in it.
-@Order(1) // The longest: begun last, it would run alone in the end.
+@Order(1) // The slowest class: started last, it would end up running alone.
 class ConsoleTest {
-    /// Whatever is written, a page must not take it for a part of itself.
+    /// The page must never interpret stored data as HTML.
     private static final String HOSTILE = "<img src=x onerror=alert(1)>";
 
     private static final String PARTS_OF_PAGE =
@@ -96,7 +96,7 @@ class ConsoleTest {
         return Base64.getEncoder().encodeToString(bytes.toArray());
     }
 
-    /// A page over a slow line should be there at once. The charts are the largest view.
+    /// The page should load quickly over a slow link. The charts are the largest view.
     @Test
     void drawsChartsWithFewBytesAndNoOtherMachine() throws Exception {
         var page = BROWSER.open(URI.create("about:blank"));
@@ -234,7 +234,7 @@ class ConsoleTest {
         assertThat(page.errors()).isEmpty();
     }
 
-    /// Waits until the page has asked again for everything that it shows.
+    /// Waits until the page has refreshed everything it shows.
     private static void awaitNews(BrowserPage page) throws Exception {
         var reads =
                 "performance.getEntriesByType('resource').filter(({name}) => /range$/.test(name))";

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The page's table of translations, beside the sentences in its code.
+/// Compares the translation table with the texts in the console's code.
 class ConsoleWordsTest {
     private static final Path FOLDER = Path.of("src/main/resources/io/balsa/server/console");
     private static final String TEXT = "'((?:[^'\\\\\\n]|\\\\.)*)'";
@@ -55,7 +55,7 @@ class ConsoleWordsTest {
                         translated.stream()
                                 .filter(text -> !sources.contains("'%s'".formatted(text)))
                                 .collect(Collectors.toList()))
-                .as("not said any more")
+                .as("unused translations")
                 .isEmpty();
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 import java.util.Map;
 
-/// One member for all tests of a class, because each start takes time. So each test has keys of its
-/// own.
+/// One member for all tests of a class, because starting is slow. Each test therefore uses its own
+/// keys.
 final class OneMember implements BeforeAllCallback, AfterAllCallback {
     private final TestMembers members = new TestMembers();
     private final Map<String, String> settings;

@@ -119,7 +119,7 @@ class ClientPortTest {
                 .hasMessageContaining("limits.request_bytes_max");
     }
 
-    /// gRPC judges pings by a clock that a test cannot set, so this looks at the limit alone.
+    /// gRPC times pings with a clock that a test cannot set, so this checks only the limit.
     @Test
     void leavesRoomForDelaysOfPingsThatAreSentEveryFiveSeconds() {
         var afterALatePing = Duration.ofSeconds(5).minusSeconds(3);

@@ -124,7 +124,7 @@ class DrainTest {
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketException _) {
-            return true; // Before all was read that was said.
+            return true; // The stream ended before all messages were read.
         }
     }
 

@@ -28,11 +28,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A gRPC service that says what it is told, without a protocol buffer in sight.
+/// A gRPC echo service that uses plain strings instead of protobuf.
 final class EchoService implements BindableService {
     static final MethodDescriptor<String, String> ONCE = method("Once", MethodType.UNARY);
 
-    /// Forgets the words, and never answers.
+    /// Discards the request, and never responds.
     static final MethodDescriptor<String, String> NEVER = method("Never", MethodType.UNARY);
 
     static final MethodDescriptor<String, String> FOREVER =
@@ -55,12 +55,12 @@ final class EchoService implements BindableService {
         this(CompletableFuture.completedFuture(null));
     }
 
-    /// @param turn calls are answered once it has come
+    /// @param turn calls get their response once it completes
     EchoService(CompletableFuture<?> turn) {
         this.turn = turn;
     }
 
-    /// Says `words` to the service behind `channel` and returns the answer.
+    /// Sends `text` to the service behind `channel`, and returns the response.
     static String say(Channel channel, String words) {
         return ClientCalls.blockingUnaryCall(channel, ONCE, CallOptions.DEFAULT, words);
     }

@@ -39,7 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// One client takes all that it can, and another from the same address is still served. The empty
-/// token stands for an unauthenticated client.
+/// token means an unauthenticated client.
 class FairSharingTest {
     private static final int MIB = 1 << 20;
 
@@ -116,7 +116,7 @@ class FairSharingTest {
         assertThat(EchoService.say(grpc(port, "alice"), "x".repeat(200_000))).hasSize(200_000);
     }
 
-    /// Each byte of a message keeps the buffer in which it came.
+    /// Each byte of a message pins the buffer in which it arrived.
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
     void pinnedBuffersCloseOnlyTheConnectionsOfTheirOwner(String attacker) throws Exception {
@@ -222,7 +222,7 @@ class FairSharingTest {
         }
     }
 
-    /// Five connections with more silent streams than there is room for.
+    /// Five connections with more idle streams than the budget allows.
     private void openStreams(
             ClientPort port, String token, MethodDescriptor<String, String> method) {
         for (var connection = 0; connection < 5; connection++) {
@@ -278,7 +278,7 @@ class FairSharingTest {
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /// With a body, the port responds with 100 if it has room.
+    /// With a body, the port responds with 100 if the budget allows it.
     private static String head(String endpoint, String token, int bodyBytes) {
         return endpoint
                 + " HTTP/1.1\r\nHost: x\r\n"

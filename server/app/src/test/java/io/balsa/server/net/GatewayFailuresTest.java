@@ -31,7 +31,7 @@ import java.util.concurrent.Executor;
 class GatewayFailuresTest {
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
-    /// The client would wait for ever otherwise.
+    /// Otherwise the client would wait forever.
     @Test
     void endsAStreamWithAnAnswerThatCannotBecomeJson() throws Exception {
         assertThat(watch(new byte[] {-1}))

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /// One case of `malformed-requests.txt`, which describes the format.
 ///
-/// @param status the status of the answer
-/// @param words text that the answer contains
+/// @param status the expected status
+/// @param text text that the response contains
 /// @param bytes the request, one character for each byte
 record MalformedRequest(String title, String status, String words, String bytes) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-f]{2})|([rnts]))");

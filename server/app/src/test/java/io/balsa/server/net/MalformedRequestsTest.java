@@ -23,8 +23,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 
-/// Checks over a real socket that requests are refused as RFC 9112 demands. No handler gets them or
-/// anything after them, and the connection is closed. The cases are in `malformed-requests.txt`.
+/// Checks over a real socket that requests are rejected as RFC 9112 requires. No handler sees them
+/// or anything after them, and the connection is closed. The cases are in `malformed-requests.txt`.
 class MalformedRequestsTest {
     private static final List<MalformedRequest> CASES = MalformedRequest.all();
 

@@ -48,7 +48,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// Clients that together send or ask for more than there is room for.
+/// Clients that together send or request more than the memory budgets allow.
 class MemoryLimitsTest {
     private static final int MIB = 1 << 20;
     private static final String SMALL =
@@ -142,7 +142,7 @@ class MemoryLimitsTest {
         assertThat(fixture.exchange(port, large)).startsWith("HTTP/1.1 200 ");
     }
 
-    /// All of them come in one read, while the first waits for its answer.
+    /// They all arrive in one read, while the first waits for its response.
     @Test
     void refusesRequestsThatAreSentAheadWithoutRoomInTheirTurn() throws Exception {
         var first = new CompletableFuture<HttpResponse>();
@@ -250,7 +250,7 @@ class MemoryLimitsTest {
         await("the service has those of others", () -> turn.getNumberOfDependents() == 10);
     }
 
-    /// Each byte of the message keeps the buffer in which it came.
+    /// Each byte of the message pins the buffer in which it arrived.
     @Test
     void disconnectsAClientThatHidesAMessageInOtherFrames() throws Exception {
         var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
@@ -318,7 +318,7 @@ class MemoryLimitsTest {
         }
     }
 
-    /// Ten times as much as there is room for.
+    /// Ten times the budget.
     @Test
     void aStreamMaySendWithoutEndOneMessageAfterTheOther() throws Exception {
         var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
@@ -353,7 +353,7 @@ class MemoryLimitsTest {
         assertThat(end.get(60, TimeUnit.SECONDS)).isNull();
     }
 
-    /// Together they sent four times as much as there is room for.
+    /// Together they sent four times the budget.
     @Test
     void keepsOnlyWhatTheServicesOfWaitingCallsNeed() throws Exception {
         var service = new EchoService();
@@ -370,7 +370,7 @@ class MemoryLimitsTest {
         assertThat(EchoService.say(channel, words)).isEqualTo(words);
     }
 
-    /// Half of the memory has room for 128 of them. A connection may have 32, and an owner 109.
+    /// Half of the memory fits 128 of them. A connection may have 32, and an owner 109.
     @Test
     void servesShortCallsWhileThereAreTooManyThatStayOpen() throws Exception {
         var port = port(echo(), new Memory(MIB, MIB));
@@ -460,7 +460,7 @@ class MemoryLimitsTest {
                 channel.eventLoop(), limits, new ClientConnection(channel, shared));
     }
 
-    /// Once it hears that it may go on, there is room for all of it.
+    /// After `100 Continue`, the whole body is reserved.
     private Socket allButTheEnd(ClientPort port) throws IOException {
         var socket = fixture.socket(port);
         var asking = head(MIB).replace("\r\n\r\n", "\r\nExpect: 100-continue\r\n\r\n");
@@ -470,7 +470,7 @@ class MemoryLimitsTest {
         return socket;
     }
 
-    /// That a client has left is noticed a moment later.
+    /// A disconnect is noticed with a short delay.
     private void awaitRoom(ClientPort port) throws IOException {
         var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         var request = head(MIB).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");

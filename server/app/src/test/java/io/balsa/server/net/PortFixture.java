@@ -67,7 +67,7 @@ final class PortFixture implements AfterEachCallback {
         return keep(ClientPort.open(List.of(any), handlers, limits, BY_TOKEN, null));
     }
 
-    /// An HTTP/1.1 connection without a socket, whose clock stands still.
+    /// An HTTP/1.1 connection without a socket, with a frozen clock.
     static EmbeddedChannel embedded(
             HttpHandler handler, ClientPortLimits limits, ClientConnection.Shared shared) {
         var channel = new EmbeddedChannel();
@@ -79,7 +79,7 @@ final class PortFixture implements AfterEachCallback {
         return channel;
     }
 
-    /// Answers with the body, or with the path if there is none.
+    /// Responds with the body, or with the path if there is none.
     static HttpHandler echo() {
         return request -> {
             var body = request.body();

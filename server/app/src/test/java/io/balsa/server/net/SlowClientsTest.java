@@ -115,8 +115,8 @@ class SlowClientsTest {
         }
     }
 
-    /// One answer fills the buffers of both sides. The second request shows that the port creates
-    /// no further answer before the first one is sent.
+    /// One response fills the buffers of both sides. The second request shows that the port creates
+    /// no further response before the first is sent.
     @Test
     void cutsOffWhoDoesNotReadItsAnswersAndMakesNoMoreOfThem() throws Exception {
         var asked = new AtomicInteger();
@@ -136,7 +136,7 @@ class SlowClientsTest {
         assertThat(asked).hasValue(1);
     }
 
-    /// It has sent its settings, and does not answer pings.
+    /// It has sent its settings, but does not acknowledge pings.
     @Test
     void cutsOffAGrpcClientThatIsStuck() throws Exception {
         var port = port(echo(), new Timeouts(LONG, LONG, 5 * TENTH, LONG));

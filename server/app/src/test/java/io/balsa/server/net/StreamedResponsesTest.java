@@ -51,7 +51,7 @@ class StreamedResponsesTest {
         }
     }
 
-    /// It knows no chunks.
+    /// HTTP/1.0 has no chunks.
     @Test
     void endsTheBodyForAnOldClientWithItsConnection() throws Exception {
         var port =
@@ -87,7 +87,7 @@ class StreamedResponsesTest {
         }
     }
 
-    /// Silence is no sign of a client that does not read.
+    /// An idle stream does not indicate a slow reader.
     @Test
     void keepsASilentStream() throws Exception {
         var stream = new CompletableFuture<StreamedBody.Output>();
@@ -133,7 +133,7 @@ class StreamedResponsesTest {
         return ISO_8859_1.encode(text);
     }
 
-    /// Answers every request with a stream that `writer` writes when it begins.
+    /// Responds to every request with a stream that `writer` writes when it begins.
     private static HttpHandler streaming(Consumer<StreamedBody.Output> writer) {
         return _ ->
                 completedStage(

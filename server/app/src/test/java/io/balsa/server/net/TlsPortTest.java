@@ -132,7 +132,7 @@ class TlsPortTest {
 
         try (var socket = socket(port)) {
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            // Without a close message of TLS, reading to the end would fail.
+            // Without TLS `close_notify`, reading to the end would fail.
             var answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
             assertThat(answer).startsWith("HTTP/1.1 400 ").contains("broken percent-encoding");
         }

@@ -30,7 +30,7 @@ class WriteCoalescerTest {
         assertThat(first.isSuccess() && last.isSuccess()).isTrue();
     }
 
-    /// Or a client that does not read could fill the memory.
+    /// Otherwise a client that does not read could fill the heap.
     @Test
     void letsTheChannelSeeHowMuchWaits() {
         for (var i = 0; i < 1_000; i++) {

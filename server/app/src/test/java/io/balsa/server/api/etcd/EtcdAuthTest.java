@@ -88,7 +88,7 @@ class EtcdAuthTest {
         return builder(servers).user(bytes(user)).password(bytes(password)).build();
     }
 
-    /// Otherwise one user would get the answer of another, and his own write would be lost.
+    /// Otherwise one user would get another's response, and their own write would be lost.
     @Test
     void usersWithTheSameSessionNameAreNotTakenForEachOther() throws Exception {
         var server = members.alone();
@@ -218,7 +218,7 @@ class EtcdAuthTest {
             var leases = as(server, "ann", "word", LeaseGrpc.newBlockingStub(channel(server)));
             assertThatThrownBy(() -> leases.leaseTimeToLive(keys))
                     .hasMessage("PERMISSION_DENIED: etcdserver: permission denied");
-            // Otherwise he would know those that have no keys yet, and could end them.
+            // Otherwise a user could discover leases that have no keys yet, and revoke them.
             assertThatThrownBy(() -> leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance()))
                     .hasMessage("PERMISSION_DENIED: etcdserver: permission denied");
         }
@@ -256,7 +256,7 @@ class EtcdAuthTest {
                 .isPositive();
     }
 
-    /// A token is worth nothing once the password has changed, and a wrong one is refused.
+    /// A password change invalidates existing tokens, and a wrong token is rejected.
     @Test
     void tokensEndWithThePassword() throws Exception {
         var server = members.alone();

@@ -82,7 +82,7 @@ class EtcdClusterTest {
                 .noneMatch(Member::getIsLearner);
     }
 
-    /// As programs do that prepare a member: they ask until it is in sync.
+    /// Retries until the learner is in sync, as provisioning tools do.
     private static boolean succeeds(Runnable call) {
         try {
             call.run();

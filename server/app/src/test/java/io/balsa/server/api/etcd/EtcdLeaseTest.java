@@ -172,7 +172,7 @@ class EtcdLeaseTest {
         assertThat(count(server)).isZero();
     }
 
-    /// Returns false if the machine was so slow that a lease ended before it got its key.
+    /// Returns false if the machine was so slow that a lease expired before it got its key.
     private boolean grantShortLeasesWithKeys(Server server) {
         var stub = LeaseGrpc.newFutureStub(channel(server)).withDeadlineAfter(60, TimeUnit.SECONDS);
         var request = LeaseGrantRequest.newBuilder().setTTL(1).build();
@@ -279,7 +279,7 @@ class EtcdLeaseTest {
         return LeaseGrpc.newBlockingStub(channel(server)).withDeadlineAfter(60, TimeUnit.SECONDS);
     }
 
-    /// The answers of one stream.
+    /// The responses of one stream.
     private static final class KeepAlives implements StreamObserver<LeaseKeepAliveResponse> {
         private final BlockingQueue<LeaseKeepAliveResponse> answers = new LinkedBlockingQueue<>();
         private volatile boolean isCompleted;

@@ -135,8 +135,8 @@ class EtcdLockTest {
         assertThat(queue(server)).extracting(KeyValue::getCreateRevision).containsExactly(token);
     }
 
-    /// The first request ends when the client has long asked again. It must not take the client out
-    /// of the queue.
+    /// The first request ends long after the client has retried. That must not remove the client
+    /// from the queue.
     @Test
     void aWaitingClientThatAsksAgainKeepsItsPlace() throws Exception {
         var servers = members.three();

@@ -163,7 +163,7 @@ class EtcdMaintenanceTest {
         var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
         var alarm = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE);
 
-        // A member may not have met all others yet.
+        // A member may not have contacted all others yet.
         TestMembers.await(() -> {
             try {
                 return maintenance(servers.get(1))
@@ -195,7 +195,7 @@ class EtcdMaintenanceTest {
                 .isEqualTo("true");
     }
 
-    /// Puts keys until there is no room for more, and returns the error.
+    /// Puts keys until the quota is exhausted, and returns the error.
     private static StatusRuntimeException fill(KVBlockingStub kv) {
         var value = "x".repeat(10_000);
         for (var i = 0; i < 20; i++) {

@@ -73,7 +73,7 @@ class EtcdToolsTest {
         }
     }
 
-    /// jetcd begins its watch anew on another member, and says that it needs a leader.
+    /// jetcd resumes its watch on another member, and requires a leader.
     @Test
     void jetcdsWatchesGoOnWhenAMemberIsLost() throws Exception {
         var servers = members.three();

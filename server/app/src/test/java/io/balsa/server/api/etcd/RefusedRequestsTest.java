@@ -33,7 +33,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.Collections;
 import java.util.List;
 
-/// Bad requests are refused before the log, also those that only the state of the store forbids.
+/// Invalid requests are rejected before they reach the log, including those that only the store's
+/// state makes invalid.
 class RefusedRequestsTest {
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
     private static final RequestOp PUT_OPERATION =
@@ -52,7 +53,7 @@ class RefusedRequestsTest {
         assertThat(leases.leaseGrant(taken).getID()).isEqualTo(7);
         var future = CompactionRequest.newBuilder().setRevision(1_000).build();
 
-        // Again if the member has written an entry of its own, as it does soon after its start.
+        // Repeats if the member has written an entry of its own, as it does soon after starting.
         TestMembers.await(() -> {
             var before = server.state().lastEntry();
             assertRefused("too large lease TTL", () -> leases.leaseGrant(forEver));
@@ -88,7 +89,7 @@ class RefusedRequestsTest {
                 "requested lease not found", () -> numbered(channel, 1, true).put(unknownLease));
     }
 
-    /// A proxy repeats a call with its headers as they are.
+    /// A proxy retries a call with unchanged headers.
     @Test
     void areNotConfusedWithACopyOfAWriteThatWasApplied() throws Exception {
         var channel = members.channel(members.alone());
@@ -118,7 +119,7 @@ class RefusedRequestsTest {
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /// The lease is granted at the leader, and the follower may not have heard of it yet.
+    /// The lease is granted on the leader, and the follower may not have applied it yet.
     @Test
     void areNotConfusedWithWhatAFollowerDoesNotKnowYet() throws Exception {
         var servers = members.three();

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// A client's stream of watches, which reads only when it is asked to.
+/// A client's watch stream, which reads only on demand.
 public final class WatchReader implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
 
@@ -38,7 +38,7 @@ public final class WatchReader implements AutoCloseable {
         requests = stub.watch(new Responses());
     }
 
-    /// Begins a watch, and returns the answer to that.
+    /// Creates a watch, and returns the response.
     public WatchResponse create(WatchCreateRequest.Builder request) throws InterruptedException {
         send(WatchRequest.newBuilder().setCreateRequest(request));
         return next();
@@ -80,7 +80,7 @@ public final class WatchReader implements AutoCloseable {
         return events;
     }
 
-    /// With what the stream ends.
+    /// The status with which the stream ends.
     Status end() throws Exception {
         call.join().request(1);
         return end.get(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/// Watches go on while members change under them.
+/// Watches survive snapshot installs and leader changes.
 class WatchedMembersTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -95,8 +95,7 @@ class WatchedMembersTest {
         }
     }
 
-    /// The only voter of a cluster, and a learner that has caught up once and hears nothing any
-    /// more.
+    /// The only voter of a cluster, and a learner that caught up once and is now partitioned.
     private List<Server> founderAndPartitionedLearner() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> {

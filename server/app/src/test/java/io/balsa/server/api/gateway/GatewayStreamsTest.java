@@ -22,7 +22,7 @@ class GatewayStreamsTest {
 
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
-    /// Some clients parse each chunk by itself.
+    /// Some clients parse each chunk separately.
     @Test
     void showsEachChangeAsALineAndAChunk() throws Exception {
         var server = members.alone();
@@ -114,7 +114,7 @@ class GatewayStreamsTest {
         }
     }
 
-    /// Nobody would give back a lock that a client gets after it has left.
+    /// A lock granted to a disconnected client would never be released.
     @Test
     void takesAWaiterThatLeavesOutOfTheQueueOfALock() throws Exception {
         var server = members.alone();
@@ -131,7 +131,7 @@ class GatewayStreamsTest {
         assertThat(http.post(server, "/v3/lock/lock", lock)).startsWith("200 ");
     }
 
-    /// Reading pauses after a request that was sent ahead. Only epoll still tells of the end then.
+    /// Reading pauses after a pipelined request. Only epoll still reports the disconnect then.
     @Test
     @EnabledOnOs(OS.LINUX)
     void noticesThatAClientHasLeftWhichHadSentItsNextRequest() throws Exception {

@@ -17,9 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Future.State;
 
-/// Many clients of the gateway set no timeout, so a request without an answer stops them for good.
+/// Many gateway clients set no timeout, so a request without a response would hang them forever.
 class GatewayWithoutAQuorumTest {
-    /// Requests that a member does not refuse as incomplete.
+    /// Requests that pass validation.
     private static final Map<String, String> BODIES =
             Map.ofEntries(
                     Map.entry("kv/put", "{'key':'YQ=='}"),
@@ -37,7 +37,7 @@ class GatewayWithoutAQuorumTest {
                     Map.entry("election/leader", "{'name':'Yg=='}"),
                     Map.entry("cluster/member/list", "{'linearizable':true}"));
 
-    /// These go on until the client leaves.
+    /// These run until the client disconnects.
     private static final List<String> ENDLESS = List.of("watch", "election/observe");
 
     @RegisterExtension final TestMembers members = new TestMembers();

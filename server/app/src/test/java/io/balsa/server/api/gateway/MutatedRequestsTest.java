@@ -18,8 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/// Whatever JSON a client sends, it is read or refused. `-Dmutations.seconds=3600` goes on for an
-/// hour.
+/// Any JSON is either parsed or rejected. `-Dmutations.seconds=3600` runs for an hour.
 class MutatedRequestsTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 1);
 

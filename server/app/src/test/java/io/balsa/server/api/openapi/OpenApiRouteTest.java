@@ -42,7 +42,7 @@ class OpenApiRouteTest {
         return routes;
     }
 
-    /// The answer to an unknown path lists all routes.
+    /// The response to an unknown path lists all routes.
     private static SortedSet<String> served(String notFound) {
         var list = notFound.substring(notFound.indexOf("there is ") + 9, notFound.indexOf("\"}"));
         return new TreeSet<>(Arrays.asList(list.split(", ")));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 
-/// Checks groups that grow from one member to three through the HTTP routes of other systems.
+/// Grows a cluster from one member to three through the compatibility routes.
 class GroupGrowthTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 

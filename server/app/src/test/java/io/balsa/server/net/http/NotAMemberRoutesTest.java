@@ -15,9 +15,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 
-/// Checks that members that belong to no group, or not any more, refuse requests at once, because
-/// waiting does not help. If each request waited for its timeout, these tests would take too long
-/// and fail.
+/// Uninitialized and removed members reject requests immediately, because waiting does not help. If
+/// each request waited for its timeout, these tests would take too long and fail.
 class NotAMemberRoutesTest {
     private static final Duration FAR_LESS_THAN_WAITING_EACH_TIME = Duration.ofSeconds(45);
 

@@ -61,7 +61,7 @@ class WebOriginsTest {
         assertThat(isAllowed(servers.get(0), other + "1")).isFalse();
     }
 
-    /// Members tell each other their addresses for clients when they connect.
+    /// Members exchange their client addresses when they connect.
     private boolean isAllowed(Server server, String origin) {
         try {
             return post(server, origin).statusCode() == 200;

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// The alerts and the dashboard in deploy/monitoring ask for metrics that members show.
+/// The alerts and the dashboard in deploy/monitoring use only metrics that members export.
 class MonitoringFilesTest {
     private static final Path FOLDER = Path.of("../..", "deploy", "monitoring");
 
@@ -38,7 +38,7 @@ class MonitoringFilesTest {
         var servers = members.startAll(members.settingsOfThree());
         var leader = TestMembers.leader(servers);
         http.post(leader, "/kv/a", "1");
-        // They are there with TLS alone.
+        // These exist only with TLS.
         var shown = new TreeSet<>(Set.of("tls_certificate_expiry_seconds"));
         TestMembers.await(() -> {
             shown.addAll(metrics(scrape(leader)));

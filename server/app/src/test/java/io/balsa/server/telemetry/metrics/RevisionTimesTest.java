@@ -28,7 +28,7 @@ class RevisionTimesTest {
         assertThat(times.of(2)).isEqualTo(new Span(0, 1_001));
     }
 
-    /// A day of a busy store, looked at every five seconds.
+    /// A day of a busy store, sampled every five seconds.
     @Test
     void knowsOldRevisionsLessExactlyAndNoneWrongly() {
         var seconds = 86_400;

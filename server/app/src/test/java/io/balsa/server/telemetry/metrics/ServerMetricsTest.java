@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// Makes each change and sees the meter move.
+/// Triggers each event and checks that its meter changes.
 class ServerMetricsTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -214,7 +214,7 @@ class ServerMetricsTest {
         return leader != null && leader.value() != 1;
     }
 
-    /// Who leads anew looks for the place where its log and that of a member that lags agree.
+    /// A new leader probes for the point where its log matches that of a lagging member.
     @Test
     void followsConflictsOfLogs() throws Exception {
         var settings = members.settingsOfThree();

@@ -92,7 +92,7 @@ class SpanSenderTest {
         provider.forceFlush().join(60, SECONDS);
     }
 
-    /// What libraries log by themselves of how they send spans.
+    /// What the libraries themselves log about exporting spans.
     private static final class LibraryRecords extends Handler {
         final Queue<String> warnings = new ConcurrentLinkedQueue<>();
 

@@ -121,7 +121,7 @@ class OpenraftRoutesTest {
                 .startsWith("200 {\"Err\":{\"Refused\":{\"message\":\"no voter would be left");
     }
 
-    /// Nobody could remove it from the log.
+    /// It could never be removed from the log.
     @Test
     void letsNoBrokenAddressIntoTheLog() throws Exception {
         for (var address : new String[] {"nowhere", "h:0", "0.0.0.0:2380", "under_score:1"}) {
