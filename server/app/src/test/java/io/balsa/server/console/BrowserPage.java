@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// A page in [Chromium], driven by its visible text as a user would. Uses the DevTools protocol.
 final class BrowserPage implements WebSocket.Listener {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /// Finds visible elements: a button or link by its text or label, and a field by its label.
@@ -72,9 +72,9 @@ final class BrowserPage implements WebSocket.Listener {
     }
 
     private void onMessage(JsonNode message) {
-        var answered = waiting.remove(message.path("id").asInt());
-        if (answered != null) {
-            answered.complete(message);
+        var completed = waiting.remove(message.path("id").asInt());
+        if (completed != null) {
+            completed.complete(message);
         }
         switch (message.path("method").asText()) {
             case "Runtime.exceptionThrown" ->
@@ -98,12 +98,12 @@ final class BrowserPage implements WebSocket.Listener {
 
     private JsonNode send(String method, Map<String, ?> parameters) throws Exception {
         var id = lastId.incrementAndGet();
-        var answer = new CompletableFuture<JsonNode>();
-        waiting.put(id, answer);
+        var reply = new CompletableFuture<JsonNode>();
+        waiting.put(id, reply);
         ObjectNode request = Chromium.JSON.createObjectNode().put("id", id).put("method", method);
         request.set("params", Chromium.JSON.valueToTree(parameters));
         socket.sendText(request.toString(), true).get(60, TimeUnit.SECONDS);
-        var result = answer.get(60, TimeUnit.SECONDS);
+        var result = reply.get(60, TimeUnit.SECONDS);
         if (result.has("error")) {
             throw new AssertionError(method + ": " + result);
         }
@@ -143,7 +143,7 @@ final class BrowserPage implements WebSocket.Listener {
         send("Page.bringToFront", Map.of());
         var start = System.nanoTime();
         while (!isTrue(expression)) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
+            if (System.nanoTime() - start > TIMEOUT_NANOS) {
                 throw new AssertionError(
                         "%s did not become true on this page:%n%s%n%s"
                                 .formatted(expression, evaluate("text()").asText(), errors));
@@ -222,15 +222,15 @@ final class BrowserPage implements WebSocket.Listener {
     }
 
     /// Clears the browser cache.
-    void forgetFiles() throws Exception {
+    void clearCache() throws Exception {
         send("Network.clearBrowserCache", Map.of());
     }
 
     /// Saves the page's downloads in this directory.
-    void downloadTo(Path folder) throws Exception {
+    void downloadTo(Path directory) throws Exception {
         send(
                 "Page.setDownloadBehavior",
-                Map.of("behavior", "allow", "downloadPath", folder.toString()));
+                Map.of("behavior", "allow", "downloadPath", directory.toString()));
     }
 
     /// Changes the window.
@@ -248,10 +248,10 @@ final class BrowserPage implements WebSocket.Listener {
     }
 
     /// Saves a screenshot as a PNG.
-    void photograph(Path file) throws Exception {
-        var picture = send("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
+    void screenshot(Path file) throws Exception {
+        var png = send("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
         Files.createDirectories(file.getParent());
-        Files.write(file, Base64.getDecoder().decode(picture));
+        Files.write(file, Base64.getDecoder().decode(png));
     }
 
     static String literal(String text) throws IOException {

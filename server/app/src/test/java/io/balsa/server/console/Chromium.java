@@ -34,15 +34,17 @@ final class Chromium implements AutoCloseable {
 
     /// Starts the one that is installed, if there is one.
     static Optional<Chromium> start() throws IOException {
-        var program = program();
-        return program.isEmpty() ? Optional.empty() : Optional.of(new Chromium(program.get()));
+        var executable = executable();
+        return executable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Chromium(executable.get()));
     }
 
-    private Chromium(Path program) throws IOException {
+    private Chromium(Path executable) throws IOException {
         profile = Files.createTempDirectory("balsa-browser-");
         process =
                 new ProcessBuilder(
-                                program.toString(),
+                                executable.toString(),
                                 "--headless=new",
                                 "--no-sandbox", // Tests may run as root.
                                 "--disable-gpu",
@@ -69,9 +71,9 @@ final class Chromium implements AutoCloseable {
         Thread.startVirtualThread(() -> output.lines().forEach(_ -> {}));
     }
 
-    private static Optional<Path> program() {
+    private static Optional<Path> executable() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+                .flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
@@ -110,8 +112,8 @@ final class Chromium implements AutoCloseable {
     }
 
     /// Parts of the browser may still be writing when it has ended.
-    private static void delete(Path folder) throws IOException {
-        try (var paths = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (var paths = Files.walk(directory)) {
             paths.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
         } catch (java.io.UncheckedIOException _) {
             // The system deletes temporary files in time.

@@ -28,7 +28,7 @@ class ConsoleAuditTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void showsWhoDidWhat() throws Exception {
+    void showsTheAuditLog() throws Exception {
         var log = (Logger) LoggerFactory.getLogger("audit");
         log.setLevel(Level.INFO);
         try {

@@ -78,15 +78,15 @@ class ConsoleLayoutTest {
         fill(server);
         var page = BROWSER.open(TestMembers.uri(server, "/console/"));
         page.awaitText("All 3 members are reachable");
-        photographAll(page, server, "en", 1280, "light");
+        screenshotAll(page, server, "en", 1280, "light");
         page.choose("Language", "中文");
         page.awaitText("概览");
-        photographAll(page, server, "zh", 390, "dark");
+        screenshotAll(page, server, "zh", 390, "dark");
 
         assertThat(page.errors()).isEmpty();
     }
 
-    private static void photographAll(
+    private static void screenshotAll(
             BrowserPage page, Server server, String language, int width, String theme)
             throws Exception {
         page.resize(width, 800, theme);
@@ -95,7 +95,7 @@ class ConsoleLayoutTest {
             var link = "document.querySelector('.views a[aria-current]')";
             page.await("%s.hash === '#/%s'".formatted(link, view.name()));
             page.await("document.querySelector('main %s')".formatted(view.content));
-            page.photograph(
+            page.screenshot(
                     Path.of("target", "console", "%s-%s.png".formatted(view.name(), language)));
 
             assertThat(page.evaluate("document.documentElement.scrollWidth").asInt())

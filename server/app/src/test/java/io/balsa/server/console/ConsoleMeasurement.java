@@ -60,7 +60,7 @@ final class ConsoleMeasurement {
             measurement.warmUp();
             measurement.paint("first visit", true);
             measurement.paint("later visits", false);
-            measurement.processor(process);
+            measurement.cpu(process);
             measurement.search(Integer.parseInt(arguments[2]));
         }
     }
@@ -68,7 +68,7 @@ final class ConsoleMeasurement {
     private void warmUp() throws Exception {
         for (var round = 0; round < WARM_UP_ROUNDS; round++) {
             leave();
-            page.forgetFiles();
+            page.clearCache();
             page.go(member.resolve("/console/"));
             page.evaluate(PAINTED);
         }
@@ -80,7 +80,7 @@ final class ConsoleMeasurement {
         for (var round = 0; round < MAX_ROUNDS && times.size() < ROUNDS; round++) {
             leave();
             if (isFirst) {
-                page.forgetFiles();
+                page.clearCache();
             }
             var stolen = stolen();
             page.go(member.resolve("/console/"));
@@ -114,7 +114,7 @@ final class ConsoleMeasurement {
     }
 
     /// Alternates between open and closed, because the JVM uses less CPU as it warms up.
-    private void processor(ProcessHandle process) throws Exception {
+    private void cpu(ProcessHandle process) throws Exception {
         page.go(member.resolve("/console/"));
         pause(CPU_SECONDS);
         var open = 0.0;

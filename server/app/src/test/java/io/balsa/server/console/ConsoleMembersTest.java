@@ -28,7 +28,7 @@ class ConsoleMembersTest {
     }
 
     @Test
-    void saysHowTheClusterIsAndGoesOnWhenTheLeaderStops() throws Exception {
+    void showsClusterHealthAndFailsOverWhenTheLeaderStops() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var page = open(leader, "overview");
@@ -45,7 +45,7 @@ class ConsoleMembersTest {
     }
 
     @Test
-    void changesTheGroup() throws Exception {
+    void changesMembership() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var page = open(leader, "members");
@@ -119,7 +119,7 @@ class ConsoleMembersTest {
     }
 
     @Test
-    void asksWhoYouAreAndShowsWhatYouMay() throws Exception {
+    void requiresALoginAndShowsPermissions() throws Exception {
         var server = members.alone();
         var page = open(server, "access");
         page.press("Add a user");
@@ -156,7 +156,7 @@ class ConsoleMembersTest {
     }
 
     @Test
-    void changesRolesAndUsersAndHasALinkToWhatTheyMay() throws Exception {
+    void changesRolesAndUsersAndLinksToAPermissionCheck() throws Exception {
         var server = members.alone();
         addUsers(server, "ann", "zoë");
         var page = open(server, "access");
@@ -212,15 +212,15 @@ class ConsoleMembersTest {
     /// While the page is in use, it renews an expired token. A password change invalidates all
     /// tokens, even if the password is the same.
     @Test
-    void asksWhoYouAreAgainAfterHalfAnHourWithoutATouch() throws Exception {
+    void requiresANewLoginAfterHalfAnHourOfInactivity() throws Exception {
         var server = members.alone();
         for (var call :
                 List.of(
                         "user/add {'name':'root','password':'secret'}",
                         "user/grant {'user':'root','role':'root'}",
                         "enable {}")) {
-            var words = call.split(" ", 2);
-            var _ = http.postJson(server, "/v3/auth/" + words[0], words[1]);
+            var text = call.split(" ", 2);
+            var _ = http.postJson(server, "/v3/auth/" + text[0], text[1]);
         }
         var endTokens =
                 "import(document.scripts[0].src.replace('main.js', 'api.js')).then(api =>"
@@ -255,8 +255,8 @@ class ConsoleMembersTest {
                         "role/grant {'name':'app','perm':%s}".formatted(keys),
                         "user/grant {'user':'alice','role':'app'}",
                         "enable {}")) {
-            var words = call.split(" ", 2);
-            var _ = http.postJson(server, "/v3/auth/" + words[0], words[1]);
+            var text = call.split(" ", 2);
+            var _ = http.postJson(server, "/v3/auth/" + text[0], text[1]);
         }
         var page = open(server, "keys");
         page.fill("User", "alice");

@@ -22,9 +22,9 @@ class ConsoleRoutesTest {
     @Test
     void servesEveryFileOfThePageAndNothingElse() throws Exception {
         var server = members.alone();
-        var folder = Path.of("src/main/resources/io/balsa/server/console");
+        var directory = Path.of("src/main/resources/io/balsa/server/console");
 
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(ConsoleRoutes.OWN_FILES);
         }
@@ -40,8 +40,8 @@ class ConsoleRoutesTest {
     @Test
     void sendsFilesCompressedAndOnlyWhenTheyHaveChanged() throws Exception {
         var server = members.alone();
-        var answer = http.send(server, "GET", "/console/main.js", "", "accept-encoding", "gzip");
-        assertThat(answer.headers().firstValue("content-encoding")).hasValue("gzip");
+        var reply = http.send(server, "GET", "/console/main.js", "", "accept-encoding", "gzip");
+        assertThat(reply.headers().firstValue("content-encoding")).hasValue("gzip");
 
         var tag = http.send(server, "GET", "/console/", "").headers().firstValue("etag");
         var again = http.send(server, "GET", "/console/", "", "if-none-match", tag.orElseThrow());

@@ -100,7 +100,7 @@ class ConsoleTest {
     @Test
     void drawsChartsWithFewBytesAndNoOtherMachine() throws Exception {
         var page = BROWSER.open(URI.create("about:blank"));
-        page.forgetFiles();
+        page.clearCache();
         page.go(TestMembers.uri(MEMBER.server(), "/console/#/charts"));
         page.awaitText("p99 fsync latency");
         page.await(
@@ -136,17 +136,18 @@ class ConsoleTest {
     }
 
     @Test
-    void downloadsABackup(@TempDir Path folder) throws Exception {
+    void downloadsABackup(@TempDir Path directory) throws Exception {
         put("in/the/backup", "whole");
         var page = open("members");
         page.awaitText("Download a backup");
-        page.downloadTo(folder);
+        page.downloadTo(directory);
         page.press("Download a backup");
         page.awaitText("Downloaded");
-        TestMembers.await(() -> folder.toFile().list((_, name) -> name.endsWith(".db")).length > 0);
+        TestMembers.await(
+                () -> directory.toFile().list((_, name) -> name.endsWith(".db")).length > 0);
 
         byte[] content;
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             content = Files.readAllBytes(files.findFirst().orElseThrow());
         }
         // As in etcd, the last bytes are a checksum of the others.
@@ -159,7 +160,7 @@ class ConsoleTest {
     }
 
     @Test
-    void showsWhoHoldsWhatSinceWhenAndReleasesIt() throws Exception {
+    void showsLockHoldersAndReleasesALock() throws Exception {
         campaign("scheduler", "worker 7");
         var page = open("locks");
         page.awaitText("worker 7");
@@ -220,7 +221,7 @@ class ConsoleTest {
 
         page.press("Edit");
         var _ = http.postJson(MEMBER.server(), "/v3/kv/deleterange", "{'key':'YXBwL21vdGQ='}");
-        awaitNews(page);
+        awaitRefresh(page);
         page.fill("Value", "mine again");
         page.press("Save");
         page.awaitText("Another client deleted this key.");
@@ -235,7 +236,7 @@ class ConsoleTest {
     }
 
     /// Waits until the page has refreshed everything it shows.
-    private static void awaitNews(BrowserPage page) throws Exception {
+    private static void awaitRefresh(BrowserPage page) throws Exception {
         var reads =
                 "performance.getEntriesByType('resource').filter(({name}) => /range$/.test(name))";
         var before = page.evaluate(reads + ".length").asInt();
@@ -243,7 +244,7 @@ class ConsoleTest {
     }
 
     @Test
-    void makesSeveralChangesTogether() throws Exception {
+    void commitsSeveralChangesInOneTransaction() throws Exception {
         put("both/a", "1");
         put("both/b", "1");
         var page = open("keys?in=both/");
@@ -269,7 +270,7 @@ class ConsoleTest {
     }
 
     @Test
-    void searchesValuesInFoldersOfAnotherSeparatorAndHasALinkToWhatItShows() throws Exception {
+    void searchesValuesWithACustomSeparatorAndLinksToTheResult() throws Exception {
         put("colon:a:x", "hay");
         put("colon:a:y", "Nähnadel");
         var page = open("keys?in=colon:");
@@ -335,7 +336,7 @@ class ConsoleTest {
     }
 
     @Test
-    void takesNothingThatIsStoredForAPartOfThePage() throws Exception {
+    void neverRendersStoredDataAsHtml() throws Exception {
         campaign(HOSTILE, HOSTILE);
         register(HOSTILE + "/" + HOSTILE + "/a", "{\"address\":\"%s\"}".formatted(HOSTILE));
         put(HOSTILE + "/b", HOSTILE);
@@ -360,7 +361,7 @@ class ConsoleTest {
     }
 
     @Test
-    void findsItsWayAmongManyKeys() throws Exception {
+    void navigatesAMillionKeys() throws Exception {
         putMany("many/%06d", 1_000_000);
         putMany("some/%02d/x", 30);
 
@@ -385,7 +386,7 @@ class ConsoleTest {
     }
 
     @Test
-    void watchesKeysAndRestoresWhatTheyWere() throws Exception {
+    void watchesKeysAndRestoresEarlierValues() throws Exception {
         put("config/a", "first");
         var watch = open("watch?in=config/");
         watch.awaitText("Changes appear here");
@@ -437,7 +438,7 @@ class ConsoleTest {
     }
 
     @Test
-    void deletesTheHistory() throws Exception {
+    void compactsTheHistory() throws Exception {
         put("compacted", "1");
         put("compacted", "2");
         var revision = call("kv/range", "{'key':'YQ=='}").at("/header/revision").asLong();

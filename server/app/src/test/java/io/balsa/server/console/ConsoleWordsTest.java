@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /// Compares the translation table with the texts in the console's code.
 class ConsoleWordsTest {
-    private static final Path FOLDER = Path.of("src/main/resources/io/balsa/server/console");
+    private static final Path DIRECTORY = Path.of("src/main/resources/io/balsa/server/console");
     private static final String TEXT = "'((?:[^'\\\\\\n]|\\\\.)*)'";
 
     private static Set<String> found(String pattern, String text) {
@@ -34,19 +34,19 @@ class ConsoleWordsTest {
         var sources = new StringBuilder();
         for (var name : ConsoleRoutes.OWN_FILES) {
             if (name.endsWith(".js") && !name.equals("chinese.js")) {
-                sources.append(Files.readString(FOLDER.resolve(name)));
+                sources.append(Files.readString(DIRECTORY.resolve(name)));
             }
         }
         return sources.toString();
     }
 
     @Test
-    void saysEverythingInChineseToo() throws Exception {
+    void translatesEveryTextIntoChinese() throws Exception {
         var sources = sources();
         var translated =
                 found(
                         "(?m)^    %s: ".formatted(TEXT),
-                        Files.readString(FOLDER.resolve("chinese.js")));
+                        Files.readString(DIRECTORY.resolve("chinese.js")));
         var said = found("\\bt\\(\\s*" + TEXT, sources);
         said.addAll(found("(?s)\\bmany\\([^;]*?%s,\\s*%s".formatted(TEXT, TEXT), sources));
 

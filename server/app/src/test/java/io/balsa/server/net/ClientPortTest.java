@@ -29,7 +29,7 @@ class ClientPortTest {
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
     @Test
-    void answersGrpcAndHttpOnOnePort() throws Exception {
+    void servesGrpcAndHttpOnOnePort() throws Exception {
         var port = fixture.port(echo());
         var get = java.net.http.HttpRequest.newBuilder(uri(port, "/healthz")).build();
 
@@ -42,20 +42,20 @@ class ClientPortTest {
     }
 
     @Test
-    void handsTheBodyToTheHandlerAndItsAnswerBack() throws Exception {
+    void passesTheBodyToTheHandlerAndReturnsItsResponse() throws Exception {
         var port = fixture.port(echo());
         var body = "balsa ".repeat(10_000);
         var post = java.net.http.HttpRequest.newBuilder(uri(port, "/kv/a")).POST(ofString(body));
 
-        var answer = fixture.http().send(post.build(), BodyHandlers.ofString());
+        var reply = fixture.http().send(post.build(), BodyHandlers.ofString());
 
-        assertThat(answer.body()).isEqualTo(body);
-        assertThat(answer.headers().firstValue("content-type"))
+        assertThat(reply.body()).isEqualTo(body);
+        assertThat(reply.headers().firstValue("content-type"))
                 .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain"));
     }
 
     @Test
-    void letsAnyThreadCompleteAnAnswer() throws Exception {
+    void letsAnyThreadCompleteAResponse() throws Exception {
         var port =
                 fixture.port(
                         _ -> CompletableFuture.supplyAsync(() -> HttpResponse.text(200, "later")));
@@ -65,19 +65,18 @@ class ClientPortTest {
     }
 
     @Test
-    void answersHeadWithTheLengthAndNoBody() throws Exception {
+    void respondsToHeadWithTheLengthAndNoBody() throws Exception {
         var port = fixture.port(echo());
         var head =
                 java.net.http.HttpRequest.newBuilder(uri(port, "/kv/key"))
                         .method("HEAD", noBody())
                         .build();
 
-        var answer = fixture.http().send(head, BodyHandlers.ofString());
+        var reply = fixture.http().send(head, BodyHandlers.ofString());
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValueAsLong("content-length"))
-                .hasValue("/kv/key".length());
-        assertThat(answer.body()).isEmpty();
+        assertThat(reply.statusCode()).isEqualTo(200);
+        assertThat(reply.headers().firstValueAsLong("content-length")).hasValue("/kv/key".length());
+        assertThat(reply.body()).isEmpty();
     }
 
     @Test
@@ -96,15 +95,15 @@ class ClientPortTest {
             var port = fixture.port(handler);
             var get = java.net.http.HttpRequest.newBuilder(uri(port, "/")).build();
 
-            var answer = http.send(get, BodyHandlers.ofString());
+            var reply = http.send(get, BodyHandlers.ofString());
 
-            assertThat(answer.statusCode()).isEqualTo(500);
-            assertThat(answer.body()).contains("internal error").doesNotContain("secret");
+            assertThat(reply.statusCode()).isEqualTo(500);
+            assertThat(reply.body()).contains("internal error").doesNotContain("secret");
         }
     }
 
     @Test
-    void refusesAGrpcMessageOverTheLimit() throws Exception {
+    void rejectsAGrpcMessageOverTheLimit() throws Exception {
         var limits = ClientPortLimits.defaults().withGrpcMessageBytesMax(1_000);
         var channel = fixture.grpc(fixture.port(echo(), limits));
 
@@ -112,8 +111,8 @@ class ClientPortTest {
         assertThatThrownBy(() -> EchoService.say(channel, "x".repeat(1_001)))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
-                        refused ->
-                                assertThat(refused.getStatus().getCode())
+                        rejected ->
+                                assertThat(rejected.getStatus().getCode())
                                         .isEqualTo(Status.Code.INVALID_ARGUMENT))
                 .hasMessageContaining("request is too large: a message may have 1000 bytes")
                 .hasMessageContaining("limits.request_bytes_max");
@@ -121,7 +120,7 @@ class ClientPortTest {
 
     /// gRPC times pings with a clock that a test cannot set, so this checks only the limit.
     @Test
-    void leavesRoomForDelaysOfPingsThatAreSentEveryFiveSeconds() {
+    void toleratesDelaysOfPingsThatAreSentEveryFiveSeconds() {
         var afterALatePing = Duration.ofSeconds(5).minusSeconds(3);
 
         assertThat(Duration.ofNanos(ClientPort.KEEP_ALIVE_NANOS_MIN)).isLessThan(afterALatePing);

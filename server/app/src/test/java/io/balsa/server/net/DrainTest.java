@@ -35,16 +35,16 @@ class DrainTest {
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
     @Test
-    void letsARequestUnderWayEndAndTakesNoMore() throws Exception {
-        var asked = new CompletableFuture<Void>();
-        var answer = new CompletableFuture<HttpResponse>();
+    void drainsRequestsInProgressAndAcceptsNoMore() throws Exception {
+        var requested = new CompletableFuture<Void>();
+        var reply = new CompletableFuture<HttpResponse>();
         var port =
                 fixture.port(request -> {
                     if (request.target().path().equals("/first")) {
                         return completedStage(HttpResponse.text(200, "!"));
                     }
-                    asked.complete(null);
-                    return answer;
+                    requested.complete(null);
+                    return reply;
                 });
 
         try (var idle = fixture.socket(port);
@@ -56,14 +56,14 @@ class DrainTest {
             }
             idle.getOutputStream().write("G".getBytes(ISO_8859_1));
             busy.getOutputStream().write(GET);
-            asked.join();
+            requested.join();
 
             var closing = CompletableFuture.runAsync(port::close);
             assertThat(isClosed(idle)).isTrue();
             assertThatThrownBy(
                             () -> new Socket(port.address().getAddress(), port.address().getPort()))
                     .isInstanceOf(ConnectException.class);
-            answer.complete(HttpResponse.text(200, "done"));
+            reply.complete(HttpResponse.text(200, "done"));
 
             assertThat(new String(busy.getInputStream().readAllBytes(), ISO_8859_1))
                     .startsWith("HTTP/1.1 200 ")
@@ -74,27 +74,27 @@ class DrainTest {
     }
 
     @Test
-    void cutsOffWhoeverDoesNotEndInTime() throws Exception {
+    void disconnectsClientsAfterTheDrainTimeout() throws Exception {
         var quick = new Timeouts(MINUTE, MINUTE, MINUTE, MILLISECONDS.toNanos(100));
         var limits = ClientPortLimits.defaults().withTimeouts(quick);
-        var asked = new CompletableFuture<Void>();
+        var requested = new CompletableFuture<Void>();
         var port =
                 fixture.port(
                         _ -> {
-                            asked.complete(null);
+                            requested.complete(null);
                             return new CompletableFuture<>();
                         },
                         limits);
-        var stream = new LastWords();
-        var words =
+        var stream = new StreamEnd();
+        var text =
                 ClientCalls.asyncBidiStreamingCall(
                         fixture.grpc(port).newCall(EchoService.FOREVER, CallOptions.DEFAULT),
                         stream);
-        words.onNext("hello");
+        text.onNext("hello");
         stream.heard.get(60, SECONDS);
         try (var busy = fixture.socket(port)) {
             busy.getOutputStream().write(GET);
-            asked.join();
+            requested.join();
 
             port.close();
 
@@ -104,9 +104,9 @@ class DrainTest {
     }
 
     @Test
-    void closesAtOnceWhenNothingIsUnderWay() throws Exception {
-        var patient = new Timeouts(MINUTE, MINUTE, MINUTE, MINUTE);
-        var port = fixture.port(echo(), ClientPortLimits.defaults().withTimeouts(patient));
+    void closesImmediatelyWhenIdle() throws Exception {
+        var generous = new Timeouts(MINUTE, MINUTE, MINUTE, MINUTE);
+        var port = fixture.port(echo(), ClientPortLimits.defaults().withTimeouts(generous));
         EchoService.say(fixture.grpc(port), "hello");
 
         try (var idle = fixture.socket(port)) {
@@ -128,13 +128,13 @@ class DrainTest {
         }
     }
 
-    private static final class LastWords implements StreamObserver<String> {
+    private static final class StreamEnd implements StreamObserver<String> {
         private final CompletableFuture<String> heard = new CompletableFuture<>();
         private final CompletableFuture<Status> end = new CompletableFuture<>();
 
         @Override
-        public void onNext(String words) {
-            heard.complete(words);
+        public void onNext(String text) {
+            heard.complete(text);
         }
 
         @Override

@@ -61,17 +61,17 @@ final class EchoService implements BindableService {
     }
 
     /// Sends `text` to the service behind `channel`, and returns the response.
-    static String say(Channel channel, String words) {
-        return ClientCalls.blockingUnaryCall(channel, ONCE, CallOptions.DEFAULT, words);
+    static String say(Channel channel, String text) {
+        return ClientCalls.blockingUnaryCall(channel, ONCE, CallOptions.DEFAULT, text);
     }
 
     @Override
     public ServerServiceDefinition bindService() {
         return ServerServiceDefinition.builder("test.Echo")
-                .addMethod(ONCE, asyncUnaryCall(this::answer))
+                .addMethod(ONCE, asyncUnaryCall(this::reply))
                 .addMethod(NEVER, asyncUnaryCall(this::forget))
-                .addMethod(FOREVER, asyncBidiStreamingCall(Answers::new))
-                .addMethod(RENEW, asyncBidiStreamingCall(Answers::new))
+                .addMethod(FOREVER, asyncBidiStreamingCall(Responses::new))
+                .addMethod(RENEW, asyncBidiStreamingCall(Responses::new))
                 .addMethod(BATCHES, (call, _) -> batches(call))
                 .build();
     }
@@ -82,8 +82,8 @@ final class EchoService implements BindableService {
         call.request(Integer.MAX_VALUE);
         return new ServerCall.Listener<>() {
             @Override
-            public void onMessage(String words) {
-                batches.add(List.of(words.getBytes(UTF_8)));
+            public void onMessage(String text) {
+                batches.add(List.of(text.getBytes(UTF_8)));
                 batches.send();
             }
 
@@ -94,7 +94,7 @@ final class EchoService implements BindableService {
         };
     }
 
-    private void forget(String words, StreamObserver<String> client) {
+    private void forget(String text, StreamObserver<String> client) {
         ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
         if (RequestMemory.KEY.get().stayOpen(0)) {
             forgotten.incrementAndGet();
@@ -103,21 +103,21 @@ final class EchoService implements BindableService {
         }
     }
 
-    private void answer(String words, StreamObserver<String> client) {
+    private void reply(String text, StreamObserver<String> client) {
         ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
         var _ =
                 turn.thenRunAsync(
                         () -> {
-                            client.onNext(words);
+                            client.onNext(text);
                             client.onCompleted();
                         },
                         Thread::startVirtualThread);
     }
 
-    private record Answers(StreamObserver<String> client) implements StreamObserver<String> {
+    private record Responses(StreamObserver<String> client) implements StreamObserver<String> {
         @Override
-        public void onNext(String words) {
-            client.onNext(words);
+        public void onNext(String text) {
+            client.onNext(text);
         }
 
         @Override

@@ -47,7 +47,7 @@ class FairSharingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
-    void silentStreamsLeaveRoomForOtherOwnersAndForRenewals(String attacker) throws Exception {
+    void silentStreamsLeaveCapacityForOtherOwnersAndForRenewals(String attacker) throws Exception {
         var port = port(echo(), new Memory(4 * MIB, MIB));
         openStreams(port, attacker, EchoService.FOREVER);
 
@@ -59,7 +59,7 @@ class FairSharingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
-    void silentRenewalsLeaveRoomForThoseOfOtherOwners(String attacker) throws Exception {
+    void silentRenewalsLeaveCapacityForThoseOfOtherOwners(String attacker) throws Exception {
         var port = port(echo(), new Memory(4 * MIB, MIB));
         openStreams(port, attacker, EchoService.RENEW);
 
@@ -69,7 +69,7 @@ class FairSharingTest {
     }
 
     @Test
-    void unreadHttpResponsesLeaveRoomForOtherOwners() throws Exception {
+    void unreadHttpResponsesLeaveCapacityForOtherOwners() throws Exception {
         HttpHandler large =
                 _ -> completedStage(HttpResponse.of(200, "a/b", ByteBuffer.allocate(8 * MIB)));
         var port = port(large, new Memory(MIB, 80 * MIB));
@@ -84,26 +84,27 @@ class FairSharingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void unreadGrpcResponsesLeaveRoomForOtherOwners(boolean inBatches) throws Exception {
+    void unreadGrpcResponsesLeaveCapacityForOtherOwners(boolean inBatches) throws Exception {
         var method = inBatches ? EchoService.BATCHES : EchoService.FOREVER;
         var port = port(echo(), new Memory(16 * MIB, 4 * MIB));
         var deaf = withToken(fixture.grpc(port, 1), "mallory");
-        var words = "x".repeat(100_000);
+        var text = "x".repeat(100_000);
         for (var i = 0; i < 50; i++) {
             var call = deaf.newCall(method, CallOptions.DEFAULT);
             call.start(new ClientCall.Listener<>() {}, new Metadata());
-            call.sendMessage(words);
-            var sentBytes = (i + 1L) * words.length();
+            call.sendMessage(text);
+            var sentBytes = (i + 1L) * text.length();
             await("it has arrived", () -> port.calls().receivedBytes() >= sentBytes);
         }
 
-        assertThat(stream(grpc(port, "mallory"), method, words + words)).startsWith("UNAVAILABLE");
-        assertThat(stream(grpc(port, "alice"), method, words + words)).startsWith("OK x");
+        assertThat(stream(grpc(port, "mallory"), method, text + text)).startsWith("UNAVAILABLE");
+        assertThat(stream(grpc(port, "alice"), method, text + text)).startsWith("OK x");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
-    void requestsThatNeverEndLeaveRoomForOtherOwnersAndForProbes(String attacker) throws Exception {
+    void requestsThatNeverEndLeaveCapacityForOtherOwnersAndForProbes(String attacker)
+            throws Exception {
         var port = port(echo(), new Memory(4 * MIB, 4 * MIB));
         for (var bytes : new int[] {300_000, 30_000, 3_000}) {
             for (var i = 0; i < 15; i++) {
@@ -134,7 +135,7 @@ class FairSharingTest {
     }
 
     @Test
-    void disconnectsAClientThatKeepsTheStreamsOfRefusedCalls() throws Exception {
+    void disconnectsAClientThatKeepsTheStreamsOfRejectedCalls() throws Exception {
         var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
         var frames = Http2Frames.begin(socket.getOutputStream());
 

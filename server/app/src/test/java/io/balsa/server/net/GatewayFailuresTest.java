@@ -33,7 +33,7 @@ class GatewayFailuresTest {
 
     /// Otherwise the client would wait forever.
     @Test
-    void endsAStreamWithAnAnswerThatCannotBecomeJson() throws Exception {
+    void failsAStreamWhoseResponseCannotBeEncoded() throws Exception {
         assertThat(watch(new byte[] {-1}))
                 .contains("\"http_code\":500")
                 .contains("see the log of this member");
@@ -46,7 +46,7 @@ class GatewayFailuresTest {
 
     private String watch(byte[] message) throws Exception {
         var routes = new HttpRoutes();
-        var gateway = new Gateway(List.of(watchWithAnswer(message)));
+        var gateway = new Gateway(List.of(watchWithResponse(message)));
         routes.on(
                 HttpMethod.POST,
                 "/v3/{+path}",
@@ -60,7 +60,7 @@ class GatewayFailuresTest {
     }
 
     /// A service that sends these bytes as its first message, and never ends the call.
-    private static BindableService watchWithAnswer(byte[] answer) {
+    private static BindableService watchWithResponse(byte[] reply) {
         var generated = WatchGrpc.getWatchMethod();
         var method = generated.toBuilder(generated.getRequestMarshaller(), new Bytes()).build();
         return () ->
@@ -68,7 +68,7 @@ class GatewayFailuresTest {
                         .addMethod(
                                 method,
                                 ServerCalls.asyncBidiStreamingCall(client -> {
-                                    client.onNext(answer);
+                                    client.onNext(reply);
                                     return new Ignored();
                                 }))
                         .build();

@@ -44,10 +44,10 @@ class HttpEdgesTest {
                 "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: many\r\n\r\n",
                 "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nab",
             })
-    void answersGarbageWith400AndCloses(String garbage) throws Exception {
-        var answer = fixture.exchange(fixture.port(echo()), garbage);
+    void rejectsGarbageWith400AndCloses(String garbage) throws Exception {
+        var reply = fixture.exchange(fixture.port(echo()), garbage);
 
-        assertThat(answer).startsWith("HTTP/1.1 400 ").contains("{\"error\":\"");
+        assertThat(reply).startsWith("HTTP/1.1 400 ").contains("{\"error\":\"");
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class HttpEdgesTest {
                 "GET /a HTTP/1.1\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n",
                 "GET /a HTTP/1.1\r\nX:\r\nX: \t a \t\r\n",
             })
-    void takesWhatIsRareAndRight(String start) throws Exception {
+    void acceptsUnusualButValidRequests(String start) throws Exception {
         assertThat(fixture.exchange(fixture.port(echo()), start + CLOSE))
                 .startsWith("HTTP/1.1 200 ")
                 .endsWith("/a");
@@ -74,28 +74,28 @@ class HttpEdgesTest {
     }
 
     @Test
-    void saysThatItSpeaksPlainTextToAClientThatTriesTls() throws Exception {
+    void tellsATlsClientThatThePortIsPlaintext() throws Exception {
         var hello = "\u0016\u0003\u0001\u0002\0\1\0\1";
 
         assertThat(fixture.exchange(fixture.port(echo()), hello)).contains("not TLS");
     }
 
     @Test
-    void answersAnUnknownMethodWith501() throws Exception {
-        var answer = fixture.exchange(fixture.port(echo()), "BREW / HTTP/1.1\r\n" + CLOSE);
+    void rejectsAnUnknownMethodWith501() throws Exception {
+        var reply = fixture.exchange(fixture.port(echo()), "BREW / HTTP/1.1\r\n" + CLOSE);
 
-        assertThat(answer).startsWith("HTTP/1.1 501 ").contains("BREW");
+        assertThat(reply).startsWith("HTTP/1.1 501 ").contains("BREW");
     }
 
     @Test
-    void answersAnotherVersionOfHttpWith505() throws Exception {
+    void rejectsAnotherVersionOfHttpWith505() throws Exception {
         var almostHttp2 = "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n";
 
         assertThat(fixture.exchange(fixture.port(echo()), almostHttp2)).startsWith("HTTP/1.1 505 ");
     }
 
     @Test
-    void answersABodyOverTheLimitWith413() throws Exception {
+    void rejectsABodyOverTheLimitWith413() throws Exception {
         var port = fixture.port(echo(), ClientPortLimits.defaults().withHttpBodyBytesMax(10));
         var start = "POST / HTTP/1.1\r\nConnection: close\r\nHost: x\r\n";
 
@@ -114,7 +114,7 @@ class HttpEdgesTest {
     }
 
     @Test
-    void answersAnOverlongHeadWith414Or431() throws Exception {
+    void rejectsAnOverlongHeadWith414Or431() throws Exception {
         var port = fixture.port(echo());
         var long20k = "x".repeat(20_000);
 
@@ -126,65 +126,65 @@ class HttpEdgesTest {
     }
 
     @Test
-    void answersVeryManyHeadersWith431() throws Exception {
+    void rejectsVeryManyHeadersWith431() throws Exception {
         var port = fixture.port(echo());
 
-        var answer = fixture.exchange(port, "GET / HTTP/1.1\r\n" + "X:\r\n".repeat(100) + CLOSE);
+        var reply = fixture.exchange(port, "GET / HTTP/1.1\r\n" + "X:\r\n".repeat(100) + CLOSE);
 
-        assertThat(answer).startsWith("HTTP/1.1 431 ").contains("100 at most");
+        assertThat(reply).startsWith("HTTP/1.1 431 ").contains("100 at most");
     }
 
     @Test
-    void tellsAClientThatAsksFirstToGoOn() throws Exception {
+    void sends100Continue() throws Exception {
         var port = fixture.port(echo());
         try (var socket = fixture.socket(port)) {
             var head = "POST / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\n" + CLOSE;
             socket.getOutputStream().write(head.getBytes(ISO_8859_1));
-            var goOn = "HTTP/1.1 100 Continue\r\n\r\n";
+            var proceed = "HTTP/1.1 100 Continue\r\n\r\n";
 
-            assertThat(read(socket.getInputStream(), goOn.length())).isEqualTo(goOn);
+            assertThat(read(socket.getInputStream(), proceed.length())).isEqualTo(proceed);
             socket.getOutputStream().write("ok".getBytes(ISO_8859_1));
-            var answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
 
-            assertThat(answer).startsWith("HTTP/1.1 200 OK\r\n").endsWith("\r\n\r\nok");
+            assertThat(reply).startsWith("HTTP/1.1 200 OK\r\n").endsWith("\r\n\r\nok");
         }
     }
 
     @Test
-    void answersPipelinedRequestsInTheirOrder() throws Exception {
-        var asked = new LinkedBlockingQueue<CompletableFuture<HttpResponse>>();
+    void respondsToPipelinedRequestsInOrder() throws Exception {
+        var requested = new LinkedBlockingQueue<CompletableFuture<HttpResponse>>();
         var port =
                 fixture.port(request -> {
-                    var answer = new CompletableFuture<HttpResponse>();
-                    asked.add(answer);
-                    return answer.thenApply(_ -> HttpResponse.text(200, request.target().path()));
+                    var reply = new CompletableFuture<HttpResponse>();
+                    requested.add(reply);
+                    return reply.thenApply(_ -> HttpResponse.text(200, request.target().path()));
                 });
         try (var socket = fixture.socket(port)) {
             var first = "GET /1 HTTP/1.1\r\nHost: x\r\n\r\n";
             var more = "HEAD /2 HTTP/1.1\r\nHost: x\r\n\r\nGET /3 HTTP/1.1\r\n" + CLOSE;
             socket.getOutputStream().write((first + more).getBytes(ISO_8859_1));
             for (var i = 0; i < 3; i++) {
-                asked.take().complete(HttpResponse.text(200, ""));
+                requested.take().complete(HttpResponse.text(200, ""));
             }
-            var answers = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            var replies = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
 
-            assertThat(answers).containsSubsequence("\r\n\r\n/1HTTP", "\r\n\r\nHTTP", "\r\n\r\n/3");
+            assertThat(replies).containsSubsequence("\r\n\r\n/1HTTP", "\r\n\r\nHTTP", "\r\n\r\n/3");
         }
     }
 
     @Test
-    void standsThousandsOfPipelinedRequestsAnsweredAtOnce() throws Exception {
+    void handlesThousandsOfPipelinedRequestsThatCompleteSynchronously() throws Exception {
         var many = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
 
-        var answers =
+        var replies =
                 fixture.exchange(fixture.port(echo()), many + "GET /last HTTP/1.1\r\n" + CLOSE);
 
-        assertThat(answers.split("HTTP/1.1 200 OK", -1)).hasSize(3_002);
-        assertThat(answers).endsWith("/last");
+        assertThat(replies.split("HTTP/1.1 200 OK", -1)).hasSize(3_002);
+        assertThat(replies).endsWith("/last");
     }
 
     @Test
-    void closesAfterAnHttp10RequestUnlessAskedNotTo() throws Exception {
+    void closesAfterAnHttp10RequestWithoutKeepAlive() throws Exception {
         var port = fixture.port(echo());
 
         var once = fixture.exchange(port, "GET /a HTTP/1.0\r\n\r\n");
@@ -198,7 +198,7 @@ class HttpEdgesTest {
     }
 
     @Test
-    void refusesConnectionsOverTheLimitAndSaysSo() throws Exception {
+    void rejectsConnectionsOverTheLimitAndSaysSo() throws Exception {
         var port = fixture.port(echo(), ClientPortLimits.defaults().withConnectionsMax(1));
         try (var only = fixture.socket(port)) {
             only.getOutputStream().write("GET /1 HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(ISO_8859_1));
@@ -216,21 +216,21 @@ class HttpEdgesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "PRI * HTTP", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"})
-    void closesAConnectionThatNeverGetsToThePoint(String start) throws Exception {
+    void closesAConnectionThatSendsNoRequest(String start) throws Exception {
         var tenth = MILLISECONDS.toNanos(100);
-        var port = fixture.port(echo(), impatient(new Timeouts(tenth, tenth, tenth, tenth)));
+        var port = fixture.port(echo(), withTimeouts(new Timeouts(tenth, tenth, tenth, tenth)));
 
-        var answer = fixture.exchange(port, start);
+        var reply = fixture.exchange(port, start);
 
-        assertThat(answer).doesNotContain("HTTP/1.1");
+        assertThat(reply).doesNotContain("HTTP/1.1");
     }
 
     @Test
-    void answersHalfARequestWith408WhenItsTimeIsUp() throws Exception {
+    void timesOutAnIncompleteRequestWith408() throws Exception {
         var tenth = MILLISECONDS.toNanos(100);
         var timeouts =
                 new Timeouts(SECONDS.toNanos(10), tenth, SECONDS.toNanos(10), SECONDS.toNanos(5));
-        var port = fixture.port(echo(), impatient(timeouts));
+        var port = fixture.port(echo(), withTimeouts(timeouts));
 
         for (var half :
                 new String[] {
@@ -255,30 +255,30 @@ class HttpEdgesTest {
     void keepsAnHttpConnectionLongerThanTheHandshakeMayTake() throws Exception {
         var minute = SECONDS.toNanos(60);
         var timeouts = new Timeouts(SECONDS.toNanos(2), minute, minute, minute);
-        var asked = new CompletableFuture<Void>();
+        var requested = new CompletableFuture<Void>();
         var late = new CompletableFuture<HttpResponse>();
         var port =
                 fixture.port(
                         _ -> {
-                            asked.complete(null);
+                            requested.complete(null);
                             return late;
                         },
-                        impatient(timeouts));
+                        withTimeouts(timeouts));
         try (var socket = fixture.socket(port)) {
             var ask = "GET / HTTP/1.1\r\n" + CLOSE;
             socket.getOutputStream().write(ask.getBytes(ISO_8859_1));
-            asked.join();
+            requested.join();
 
             // If a later client sends nothing, it is disconnected first.
             assertThat(fixture.exchange(port, "")).isEmpty();
             late.complete(HttpResponse.text(200, "late"));
 
-            var answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            assertThat(answer).endsWith("late");
+            var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            assertThat(reply).endsWith("late");
         }
     }
 
-    private static ClientPortLimits impatient(Timeouts timeouts) {
+    private static ClientPortLimits withTimeouts(Timeouts timeouts) {
         return ClientPortLimits.defaults().withTimeouts(timeouts);
     }
 

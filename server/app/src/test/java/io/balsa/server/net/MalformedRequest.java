@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// @param status the expected status
 /// @param text text that the response contains
 /// @param bytes the request, one character for each byte
-record MalformedRequest(String title, String status, String words, String bytes) {
+record MalformedRequest(String title, String status, String text, String bytes) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-f]{2})|([rnts]))");
 
     static List<MalformedRequest> all() {

@@ -47,7 +47,7 @@ class MalformedRequestsTest {
     }
 
     @Test
-    void refusesThemAndAllThatFollows() throws Exception {
+    void rejectsThemAndAllThatFollows() throws Exception {
         for (var malformed : CASES) {
             expect(malformed, fixture.exchange(port, malformed.bytes() + BEHIND));
             expect(malformed, fixture.exchange(port, BEFORE + malformed.bytes() + BEHIND));
@@ -58,17 +58,17 @@ class MalformedRequestsTest {
     }
 
     @Test
-    void refusesThemAllWhereverTheyAreCutInTwo() {
+    void rejectsThemAllWhereverTheyAreCutInTwo() {
         for (var malformed : CASES) {
             var bytes = malformed.bytes();
             for (var cut = 1; cut < bytes.length(); cut++) {
-                expect(malformed, answer(bytes.substring(0, cut), bytes.substring(cut)));
+                expect(malformed, reply(bytes.substring(0, cut), bytes.substring(cut)));
             }
         }
     }
 
     /// Does not use a socket, because that would sometimes join the parts.
-    private static String answer(String... parts) {
+    private static String reply(String... parts) {
         var limits = ClientPortLimits.defaults();
         var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
         var channel = PortFixture.embedded(PortFixture.echo(), limits, shared);
@@ -77,13 +77,13 @@ class MalformedRequestsTest {
                 channel.writeInbound(Unpooled.copiedBuffer(part, ISO_8859_1));
             }
         }
-        var answer = new StringBuilder();
+        var reply = new StringBuilder();
         for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
-            answer.append(sent.toString(ISO_8859_1));
+            reply.append(sent.toString(ISO_8859_1));
             sent.release();
         }
         assertThat(channel.isOpen()).isFalse();
-        return answer.toString();
+        return reply.toString();
     }
 
     @ParameterizedTest
@@ -112,13 +112,13 @@ class MalformedRequestsTest {
         socket.getOutputStream().write(text.getBytes(ISO_8859_1));
     }
 
-    private static void expect(MalformedRequest malformed, String answers) {
-        var last = STATUS_LINE.splitAsStream(answers).reduce("", (_, next) -> next);
+    private static void expect(MalformedRequest malformed, String replies) {
+        var last = STATUS_LINE.splitAsStream(replies).reduce("", (_, next) -> next);
 
         assertThat(last)
                 .as(malformed.toString())
                 .startsWith(malformed.status())
                 .containsIgnoringCase("connection: close")
-                .containsIgnoringCase(malformed.words());
+                .containsIgnoringCase(malformed.text());
     }
 }

@@ -60,7 +60,7 @@ class MemoryLimitsTest {
 
     /// A quarter is kept for small requests, so five mebibytes hold three large ones.
     @Test
-    void refusesLargeRequestsWithoutRoomAtOnceAndServesSmallOnes() throws Exception {
+    void rejectsLargeRequestsOverTheBudgetAndServesSmallOnes() throws Exception {
         var port = port(echo(), new Memory(5 * MIB, 4 * MIB));
         var first = allButTheEnd(port);
         allButTheEnd(port);
@@ -72,7 +72,7 @@ class MemoryLimitsTest {
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ").endsWith("small");
 
         first.close();
-        awaitRoom(port);
+        awaitCapacity(port);
     }
 
     /// Each of them is small, and together they would take the last byte.
@@ -114,13 +114,13 @@ class MemoryLimitsTest {
         var port = port(echo(), new Memory(MIB, MIB));
         var start = "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
 
-        var answer = fixture.exchange(port, start + "d0000\r\n" + "x".repeat(0xd0000));
+        var reply = fixture.exchange(port, start + "d0000\r\n" + "x".repeat(0xd0000));
 
-        assertThat(answer).startsWith("HTTP/1.1 503 ").contains("limits.request_heap_percent");
+        assertThat(reply).startsWith("HTTP/1.1 503 ").contains("limits.request_heap_percent");
     }
 
     @Test
-    void refusesLargeAnswersWhileOthersWaitToBeReadAndSendsSmallOnes() throws Exception {
+    void rejectsLargeResponsesWhileOthersWaitToBeReadAndSendsSmallOnes() throws Exception {
         HttpHandler handler =
                 request -> {
                     var bytes = request.target().path().equals("/large") ? 32 * MIB : 5;
@@ -144,7 +144,7 @@ class MemoryLimitsTest {
 
     /// They all arrive in one read, while the first waits for its response.
     @Test
-    void refusesRequestsThatAreSentAheadWithoutRoomInTheirTurn() throws Exception {
+    void rejectsPipelinedRequestsOverTheBudgetInOrder() throws Exception {
         var first = new CompletableFuture<HttpResponse>();
         HttpHandler handler =
                 request ->
@@ -166,17 +166,17 @@ class MemoryLimitsTest {
             channel.runPendingTasks();
         }
 
-        assertThat(answers(channel)).startsWith("HTTP/1.1 200 ").contains("HTTP/1.1 503 ");
+        assertThat(replies(channel)).startsWith("HTTP/1.1 200 ").contains("HTTP/1.1 503 ");
         assertThat(memory.requests().used()).isZero();
     }
 
     @Test
     void aMessageThatDoesNotFitKeepsNoOtherOut() throws Exception {
         var budget = new SharedBudget(MIB).of("owner", true);
-        var isOver = new AtomicBoolean();
+        var isDone = new AtomicBoolean();
         var greedy =
                 Thread.startVirtualThread(() -> {
-                    while (!isOver.get()) {
+                    while (!isDone.get()) {
                         assertThat(budget.reservation().add(MIB)).isFalse();
                     }
                 });
@@ -185,27 +185,27 @@ class MemoryLimitsTest {
             assertThat(small.add(1)).isTrue();
             small.release();
         }
-        isOver.set(true);
+        isDone.set(true);
         greedy.join();
     }
 
-    private static String answers(EmbeddedChannel channel) {
-        var answers = new StringBuilder();
+    private static String replies(EmbeddedChannel channel) {
+        var replies = new StringBuilder();
         for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
-            answers.append(sent.toString(UTF_8));
+            replies.append(sent.toString(UTF_8));
             sent.release();
         }
-        return answers.toString();
+        return replies.toString();
     }
 
     @Test
     void countsCompressedMessagesAsLargeAsTheyAre() throws Exception {
         var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
         var packed = CallOptions.DEFAULT.withCompression("gzip");
-        var words = "x".repeat(MIB - 1);
+        var text = "x".repeat(MIB - 1);
 
         assertThatThrownBy(() ->
-                        ClientCalls.blockingUnaryCall(channel, EchoService.ONCE, packed, words))
+                        ClientCalls.blockingUnaryCall(channel, EchoService.ONCE, packed, text))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED")
                 .hasMessageContaining("limits.request_heap_percent");
         assertThat(EchoService.say(channel, "small")).isEqualTo("small");
@@ -213,40 +213,40 @@ class MemoryLimitsTest {
 
     /// Four mebibytes of a connection hold two large requests, a quarter being kept for small ones.
     @Test
-    void keepsTheRoomOfACancelledCallUntilItsServiceIsDone() throws Exception {
+    void keepsTheReservationOfACancelledCallUntilItsServiceIsDone() throws Exception {
         var turn = new CompletableFuture<Void>();
         var limits = ClientPortLimits.defaults().withMemory(new Memory(5 * MIB, 4 * MIB));
         var port = fixture.port(new EchoService(turn), echo(), limits);
         var channel = fixture.grpc(port);
-        var words = "x".repeat(MIB);
-        var calls = say(channel, words, 2);
+        var text = "x".repeat(MIB);
+        var calls = say(channel, text, 2);
         await("the service has them", () -> turn.getNumberOfDependents() == 2);
         calls.forEach(call -> call.cancel(true));
         await("the port knows", () -> port.calls().cancelled() == 2);
 
-        assertThatThrownBy(() -> EchoService.say(channel, words))
+        assertThatThrownBy(() -> EchoService.say(channel, text))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED")
                 .hasMessageContaining("limits.request_heap_percent");
 
         turn.complete(null);
-        awaitRoom(port);
+        awaitCapacity(port);
     }
 
     /// A quarter of 32 mebibytes, of which a quarter is kept for small ones.
     @Test
-    void leavesRoomForOthersWhenOneConnectionCallsForMuch() throws Exception {
+    void leavesCapacityForOthersWhenOneConnectionCallsForMuch() throws Exception {
         var turn = new CompletableFuture<Void>();
         var limits = ClientPortLimits.defaults().withMemory(new Memory(32 * MIB, 32 * MIB));
         var port = fixture.port(new EchoService(turn), echo(), limits);
         var greedy = fixture.grpc(port);
-        var words = "x".repeat(MIB);
-        say(greedy, words, 5);
+        var text = "x".repeat(MIB);
+        say(greedy, text, 5);
         await("the service has them", () -> turn.getNumberOfDependents() == 5);
 
-        assertThatThrownBy(() -> EchoService.say(greedy, words))
+        assertThatThrownBy(() -> EchoService.say(greedy, text))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED")
                 .hasMessageContaining("limits.request_heap_percent");
-        say(fixture.grpc(port), words, 5);
+        say(fixture.grpc(port), text, 5);
         await("the service has those of others", () -> turn.getNumberOfDependents() == 10);
     }
 
@@ -272,16 +272,16 @@ class MemoryLimitsTest {
 
     /// Each message is tiny, and waits in a buffer of its own.
     @Test
-    void endsAStreamWhoseClientReadsNoneOfManySmallAnswers() throws Exception {
+    void endsAStreamWhoseClientReadsNoneOfManySmallResponses() throws Exception {
         var channel = fixture.grpc(port(echo(), new Memory(MIB, MIB)), 1);
         var call = channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT);
-        var answers = new AtomicInteger();
+        var replies = new AtomicInteger();
         var end = new CompletableFuture<Status>();
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
-                    public void onMessage(String answer) {
-                        answers.incrementAndGet();
+                    public void onMessage(String reply) {
+                        replies.incrementAndGet();
                     }
 
                     @Override
@@ -300,13 +300,13 @@ class MemoryLimitsTest {
         assertThat(end.get(60, TimeUnit.SECONDS))
                 .asString()
                 .contains("UNAVAILABLE", "limits.response_heap_percent");
-        assertThat(answers).hasValueLessThan(1_600);
+        assertThat(replies).hasValueLessThan(1_600);
     }
 
-    private static List<ListenableFuture<String>> say(Channel channel, String words, int times) {
+    private static List<ListenableFuture<String>> say(Channel channel, String text, int times) {
         return Stream.generate(() -> channel.newCall(EchoService.ONCE, CallOptions.DEFAULT))
                 .limit(times)
-                .map(call -> ClientCalls.futureUnaryCall(call, words))
+                .map(call -> ClientCalls.futureUnaryCall(call, text))
                 .toList();
     }
 
@@ -322,21 +322,21 @@ class MemoryLimitsTest {
     @Test
     void aStreamMaySendWithoutEndOneMessageAfterTheOther() throws Exception {
         var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
-        var answers = new LinkedBlockingQueue<String>();
+        var replies = new LinkedBlockingQueue<String>();
         var end = new CompletableFuture<Void>();
         var stream =
                 ClientCalls.asyncBidiStreamingCall(
                         channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT),
                         new StreamObserver<String>() {
                             @Override
-                            public void onNext(String answer) {
-                                answers.add(answer);
+                            public void onNext(String reply) {
+                                replies.add(reply);
                             }
 
                             @Override
                             public void onError(Throwable failure) {
                                 end.completeExceptionally(failure);
-                                answers.add("");
+                                replies.add("");
                             }
 
                             @Override
@@ -344,10 +344,10 @@ class MemoryLimitsTest {
                                 end.complete(null);
                             }
                         });
-        var words = "x".repeat(MIB / 4);
+        var text = "x".repeat(MIB / 4);
         for (var i = 0; i < 40; i++) {
-            stream.onNext(words);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(words);
+            stream.onNext(text);
+            assertThat(replies.poll(60, TimeUnit.SECONDS)).isEqualTo(text);
         }
         stream.onCompleted();
         assertThat(end.get(60, TimeUnit.SECONDS)).isNull();
@@ -359,15 +359,15 @@ class MemoryLimitsTest {
         var service = new EchoService();
         var limits = ClientPortLimits.defaults().withMemory(new Memory(4 * MIB, 4 * MIB));
         var channel = fixture.grpc(fixture.port(service, echo(), limits));
-        var words = "x".repeat(MIB / 4);
+        var text = "x".repeat(MIB / 4);
         for (var i = 1; i <= 64; i++) {
             var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
-            var _ = ClientCalls.futureUnaryCall(call, words);
+            var _ = ClientCalls.futureUnaryCall(call, text);
             var count = i;
             await("call " + i + " waits", () -> service.forgotten.get() == count);
         }
 
-        assertThat(EchoService.say(channel, words)).isEqualTo(words);
+        assertThat(EchoService.say(channel, text)).isEqualTo(text);
     }
 
     /// Half of the memory fits 128 of them. A connection may have 32, and an owner 109.
@@ -383,9 +383,9 @@ class MemoryLimitsTest {
             }
 
             assertThat(EchoService.say(channel, "small")).isEqualTo("small");
-            var refused = 40 - Math.clamp(109 - 32L * client, 0, 32);
-            await("too many were refused", () -> done(calls) >= refused);
-            assertThat(done(calls)).isEqualTo(refused);
+            var rejected = 40 - Math.clamp(109 - 32L * client, 0, 32);
+            await("too many were refused", () -> done(calls) >= rejected);
+            assertThat(done(calls)).isEqualTo(rejected);
         }
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
     }
@@ -419,7 +419,7 @@ class MemoryLimitsTest {
 
     /// Clients that do not read may have used up everything.
     @Test
-    void hasRoomForASmallAnswerOnEachConnectionInAnyCase() {
+    void alwaysAllowsASmallResponseOnEachConnection() {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, 100 * MIB));
         var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
         var memory = shared.memory();
@@ -438,7 +438,7 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void keepsNoRoomForTheAnswerToAClientThatHasLeft() {
+    void reservesNothingForTheResponseToADisconnectedClient() {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
         var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
         var memory = shared.memory();
@@ -471,7 +471,7 @@ class MemoryLimitsTest {
     }
 
     /// A disconnect is noticed with a short delay.
-    private void awaitRoom(ClientPort port) throws IOException {
+    private void awaitCapacity(ClientPort port) throws IOException {
         var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         var request = head(MIB).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
         while (!fixture.exchange(port, request + "x".repeat(MIB)).startsWith("HTTP/1.1 200 ")) {

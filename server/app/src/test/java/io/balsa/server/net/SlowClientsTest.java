@@ -40,7 +40,7 @@ class SlowClientsTest {
 
     /// A byte from time to time must not keep the connection open.
     @Test
-    void cutsOffWhoSendsARequestByteByByte() throws Exception {
+    void disconnectsAClientThatTricklesItsRequest() throws Exception {
         var port = port(echo(), new Timeouts(LONG, 5 * TENTH, LONG, LONG));
 
         for (var start : new String[] {"GET / HTTP/1.1\r\nX: ", ASK + "POST / HTTP/1.1\r\nX: "}) {
@@ -52,21 +52,21 @@ class SlowClientsTest {
     }
 
     @Test
-    void cutsOffWhoSendsABodyByteByByteAndSaysWhy() throws Exception {
+    void disconnectsAClientThatTricklesItsBodyAndSaysWhy() throws Exception {
         var port = port(echo(), new Timeouts(LONG, 5 * TENTH, LONG, LONG));
 
         try (var socket = fixture.socket(port)) {
             var head = "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(ISO_8859_1));
-            var answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            assertThat(answer)
+            var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            assertThat(reply)
                     .startsWith("HTTP/1.1 408 ")
                     .contains("did not come within limits.request_timeout_ms");
         }
     }
 
     @Test
-    void givesUpACallWhoseRequestNeverEndsAndSaysWhy() throws Exception {
+    void timesOutACallWhoseRequestNeverCompletes() throws Exception {
         var port = port(echo(), new Timeouts(LONG, 5 * TENTH, LONG, LONG));
         var channel = fixture.grpc(port);
         var endless = channel.newCall(EchoService.ONCE, CallOptions.DEFAULT);
@@ -91,7 +91,7 @@ class SlowClientsTest {
 
     /// A stream may be silent between its messages for any time.
     @Test
-    void givesUpAStreamOnlyWhenOneOfItsMessagesNeverEnds() throws Exception {
+    void timesOutAStreamOnlyOnAnIncompleteMessage() throws Exception {
         var port = port(echo(), new Timeouts(LONG, 5 * TENTH, LONG, LONG));
         try (var socket = fixture.socket(port)) {
             var frames = Http2Frames.begin(socket.getOutputStream());
@@ -99,16 +99,16 @@ class SlowClientsTest {
             frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 0, 0, 2, 'h', 'i'});
             frames.call(3, "/" + EchoService.FOREVER.getFullMethodName());
             frames.write(Http2Frames.DATA, 3, new byte[] {0, 0, 0, 0, 2, 'h'});
-            awaitWords(socket, "limits.request_timeout_ms");
+            awaitText(socket, "limits.request_timeout_ms");
 
             frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 0, 0, 5, 'a', 'g', 'a', 'i', 'n'});
-            awaitWords(socket, "again");
+            awaitText(socket, "again");
         }
     }
 
-    private static void awaitWords(Socket socket, String words) throws IOException {
+    private static void awaitText(Socket socket, String text) throws IOException {
         var heard = new StringBuilder();
-        while (heard.indexOf(words) < 0) {
+        while (heard.indexOf(text) < 0) {
             var next = socket.getInputStream().read();
             assertThat(next).as("the connection, after %s", heard).isNotNegative();
             heard.append((char) next);
@@ -118,12 +118,12 @@ class SlowClientsTest {
     /// One response fills the buffers of both sides. The second request shows that the port creates
     /// no further response before the first is sent.
     @Test
-    void cutsOffWhoDoesNotReadItsAnswersAndMakesNoMoreOfThem() throws Exception {
-        var asked = new AtomicInteger();
+    void disconnectsAClientThatDoesNotReadAndCreatesNoMoreResponses() throws Exception {
+        var requested = new AtomicInteger();
         var large = ByteBuffer.allocate(64 << 20);
         HttpHandler handler =
                 _ -> {
-                    asked.incrementAndGet();
+                    requested.incrementAndGet();
                     return completedStage(HttpResponse.of(200, "text/plain", large.duplicate()));
                 };
         var port = port(handler, new Timeouts(LONG, LONG, 5 * TENTH, LONG));
@@ -133,12 +133,12 @@ class SlowClientsTest {
             awaitReset(socket);
         }
 
-        assertThat(asked).hasValue(1);
+        assertThat(requested).hasValue(1);
     }
 
     /// It has sent its settings, but does not acknowledge pings.
     @Test
-    void cutsOffAGrpcClientThatIsStuck() throws Exception {
+    void disconnectsAStuckGrpcClient() throws Exception {
         var port = port(echo(), new Timeouts(LONG, LONG, 5 * TENTH, LONG));
 
         try (var socket = fixture.socket(port)) {

@@ -41,11 +41,11 @@ class StreamedResponsesTest {
         var request = "GET / HTTP/1.1\r\nHost: x\r\n";
         var twice = request + "\r\n" + request + "Connection: close\r\n\r\n";
 
-        var answers = fixture.exchange(port, twice).split("HTTP/1.1 200 OK\r\n");
+        var replies = fixture.exchange(port, twice).split("HTTP/1.1 200 OK\r\n");
 
-        assertThat(answers).hasSize(3);
-        for (var answer : new String[] {answers[1], answers[2]}) {
-            assertThat(answer)
+        assertThat(replies).hasSize(3);
+        for (var reply : new String[] {replies[1], replies[2]}) {
+            assertThat(reply)
                     .contains("transfer-encoding: chunked\r\n")
                     .endsWith("\r\n\r\n3\r\none\r\n7\r\nand two\r\n0\r\n\r\n");
         }
@@ -68,7 +68,7 @@ class StreamedResponsesTest {
     }
 
     @Test
-    void cutsOffWhoReadsNothingAndTellsTheHandler() throws Exception {
+    void disconnectsAClientThatReadsNothingAndNotifiesTheHandler() throws Exception {
         var lost = new CompletableFuture<Void>();
         var stream = streaming(output -> output.write(ByteBuffer.allocate(64 << 20)));
         HttpHandler handler =
@@ -114,7 +114,7 @@ class StreamedResponsesTest {
     }
 
     @Test
-    void refusesPartsForWhichThereIsNoMemory() throws Exception {
+    void rejectsPartsForWhichThereIsNoMemory() throws Exception {
         var memory = new Memory(1 << 20, 1 << 20);
         var port =
                 fixture.port(

@@ -45,7 +45,7 @@ import javax.net.ssl.SSLSocket;
 class TlsPortTest {
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority authority = TestAuthority.named("ours");
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -55,7 +55,7 @@ class TlsPortTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        var trusted = authority.write(folder.resolve("ca.pem"));
+        var trusted = authority.write(directory.resolve("ca.pem"));
         anonymous = new TlsFiles(null, trusted);
         server = new TlsFiles(own(authority, "server"), trusted);
         client = new TlsFiles(own(authority, "client"), trusted);
@@ -69,7 +69,7 @@ class TlsPortTest {
     }
 
     @Test
-    void answersGrpcAndHttpOnOnePort() throws Exception {
+    void servesGrpcAndHttpOnOnePort() throws Exception {
         var port = port(ClientAuth.NONE);
 
         assertThat(EchoService.say(grpc(port, anonymous), "hello")).isEqualTo("hello");
@@ -80,7 +80,7 @@ class TlsPortTest {
     }
 
     @Test
-    void knowsWhoShowsACertificate() throws Exception {
+    void identifiesAClientByItsCertificate() throws Exception {
         var port = port(ClientAuth.OPTIONAL);
 
         assertThat(get(port, client, HttpClient.Version.HTTP_1_1)).isEqualTo("/healthz true");
@@ -88,16 +88,16 @@ class TlsPortTest {
     }
 
     @Test
-    void refusesWhoShowsNoneWhereItMust() throws Exception {
+    void rejectsAClientWithoutARequiredCertificate() throws Exception {
         var port = port(ClientAuth.REQUIRE);
-        var stranger =
+        var outsider =
                 new TlsFiles(own(TestAuthority.named("theirs"), "theirs"), server.authorities());
 
         assertThat(EchoService.say(grpc(port, client), "hello")).isEqualTo("hello");
-        for (var refused : List.of(anonymous, stranger)) {
-            assertThatThrownBy(() -> get(port, refused, HttpClient.Version.HTTP_1_1))
+        for (var rejected : List.of(anonymous, outsider)) {
+            assertThatThrownBy(() -> get(port, rejected, HttpClient.Version.HTTP_1_1))
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> EchoService.say(grpc(port, refused), "hello"))
+            assertThatThrownBy(() -> EchoService.say(grpc(port, rejected), "hello"))
                     .isInstanceOfSatisfying(
                             StatusRuntimeException.class,
                             failure ->
@@ -107,9 +107,9 @@ class TlsPortTest {
     }
 
     @Test
-    void isNotBelievedByThoseWhoTrustAnotherAuthority() throws Exception {
+    void isNotTrustedByClientsOfAnotherCa() throws Exception {
         var port = port(ClientAuth.NONE);
-        var trusted = TestAuthority.named("theirs").write(folder.resolve("theirs-ca.pem"));
+        var trusted = TestAuthority.named("theirs").write(directory.resolve("theirs-ca.pem"));
 
         assertThatThrownBy(
                         () -> get(port, new TlsFiles(null, trusted), HttpClient.Version.HTTP_1_1))
@@ -117,7 +117,7 @@ class TlsPortTest {
     }
 
     @Test
-    void tellsThoseWhoSpeakInTheClear() throws Exception {
+    void tellsPlaintextClientsToUseTls() throws Exception {
         var port = port(ClientAuth.NONE);
 
         assertThat(fixture.exchange(port, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n"))
@@ -126,15 +126,15 @@ class TlsPortTest {
     }
 
     @Test
-    void endsAnAnswerAsTlsWantsIt() throws Exception {
+    void sendsCloseNotifyAfterTheLastResponse() throws Exception {
         var port = port(ClientAuth.NONE);
         var request = "GET /%zz HTTP/1.1\r\nHost: x\r\n\r\n";
 
         try (var socket = socket(port)) {
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
             // Without TLS `close_notify`, reading to the end would fail.
-            var answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            assertThat(answer).startsWith("HTTP/1.1 400 ").contains("broken percent-encoding");
+            var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            assertThat(reply).startsWith("HTTP/1.1 400 ").contains("broken percent-encoding");
         }
     }
 
@@ -173,8 +173,8 @@ class TlsPortTest {
     }
 
     private TlsFiles.CertificateAndKey own(TestAuthority signer, String name) throws IOException {
-        var pair = signer.issue(name).write(folder, name);
-        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
+        var keyValue = signer.issue(name).write(directory, name);
+        return new TlsFiles.CertificateAndKey(keyValue.certificate(), keyValue.key());
     }
 
     private ClientPort port(ClientAuth demand) throws Exception {

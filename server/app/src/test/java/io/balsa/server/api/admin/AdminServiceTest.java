@@ -45,7 +45,7 @@ class AdminServiceTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void growsAndShrinksAGroup() throws Exception {
+    void growsAndShrinksACluster() throws Exception {
         var servers = members.threeUnbootstrapped();
         var first = admin(servers.getFirst());
         assertThat(status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
@@ -129,7 +129,7 @@ class AdminServiceTest {
     }
 
     @Test
-    void showsEveryStateToThoseWhoWatchUntilTheMemberEnds() throws Exception {
+    void streamsStatusChangesUntilTheMemberStops() throws Exception {
         var server = members.alone();
         var seen = new LinkedBlockingQueue<MemberStatus>();
         var end = new CompletableFuture<Throwable>();
@@ -152,7 +152,7 @@ class AdminServiceTest {
     }
 
     @Test
-    void refusesWhatMakesNoSense() throws Exception {
+    void rejectsInvalidRequests() throws Exception {
         var admin = admin(members.alone());
 
         assertThat(failure(() -> admin.init(InitRequest.getDefaultInstance())).getStatus())
@@ -186,7 +186,7 @@ class AdminServiceTest {
     }
 
     @Test
-    void tellsAboutItsServices() throws Exception {
+    void supportsReflection() throws Exception {
         var server = members.alone();
         var seen = new LinkedBlockingQueue<ServerReflectionResponse>();
         var call =

@@ -54,7 +54,7 @@ class KvServiceTest {
     }
 
     @Test
-    void appliesAWriteOfOneClientAndSerialOnce() throws Exception {
+    void appliesARetriedWriteExactlyOnce() throws Exception {
         var servers = members.three();
         servers.forEach(TestMembers::awaitLeader);
         var once =
@@ -94,17 +94,17 @@ class KvServiceTest {
     }
 
     @Test
-    void refusesWhatMakesNoSense() throws Exception {
+    void rejectsInvalidRequests() throws Exception {
         var server = members.alone(Map.of("limits.key_bytes_max", "10"));
         var once = IdempotencyKey.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
 
-        refuses(server, ExecuteRequest.getDefaultInstance(), "no command");
-        refuses(server, put("", "1"), "key is not provided");
-        refuses(
+        rejects(server, ExecuteRequest.getDefaultInstance(), "no command");
+        rejects(server, put("", "1"), "key is not provided");
+        rejects(
                 server,
                 put("k".repeat(11), "1"),
                 "request is too large: a key has 11 bytes, limits.key_bytes_max is 10");
-        refuses(
+        rejects(
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),
                 "a read has no place in a session");
@@ -120,14 +120,14 @@ class KvServiceTest {
 
         var unknown = CompletableFuture.supplyAsync(() -> failure(leader, put("a", "1")));
         TestMembers.await(() -> leader.state().leader() == null);
-        var refused = failure(leader, put("a", "2"));
+        var rejected = failure(leader, put("a", "2"));
 
         assertThat(detail(unknown.join()).getMayHaveHappened()).isTrue();
-        assertThat(detail(refused).getMayHaveHappened()).isFalse();
-        assertThat(detail(refused).getReason()).isEqualTo(ErrorDetail.Reason.REASON_NO_LEADER);
+        assertThat(detail(rejected).getMayHaveHappened()).isFalse();
+        assertThat(detail(rejected).getReason()).isEqualTo(ErrorDetail.Reason.REASON_NO_LEADER);
     }
 
-    private void refuses(Server server, ExecuteRequest request, String why) {
+    private void rejects(Server server, ExecuteRequest request, String why) {
         var failure = failure(server, request);
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(failure.getStatus().getDescription()).startsWith(why);

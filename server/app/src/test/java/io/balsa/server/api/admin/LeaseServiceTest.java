@@ -84,25 +84,25 @@ class LeaseServiceTest {
     }
 
     @Test
-    void saysWhatIsWrong() throws Exception {
+    void rejectsInvalidRequests() throws Exception {
         var server = members.alone();
         var _ = grant(server, 100_000, 7);
 
-        refuses(() -> grant(server, 0, 0), Status.Code.INVALID_ARGUMENT, Reason.REASON_INVALID);
-        refuses(() -> grant(server, -1, 0), Status.Code.OUT_OF_RANGE, Reason.REASON_INVALID);
-        refuses(
+        rejects(() -> grant(server, 0, 0), Status.Code.INVALID_ARGUMENT, Reason.REASON_INVALID);
+        rejects(() -> grant(server, -1, 0), Status.Code.OUT_OF_RANGE, Reason.REASON_INVALID);
+        rejects(
                 () -> grant(server, 100_000, 7),
                 Status.Code.FAILED_PRECONDITION,
                 Reason.REASON_INVALID);
-        refuses(
+        rejects(
                 () -> etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(8).build()),
                 Status.Code.NOT_FOUND,
                 Reason.REASON_NOT_FOUND);
-        refuses(
+        rejects(
                 () -> put(server, Put.newBuilder().setLease(8)),
                 Status.Code.FAILED_PRECONDITION,
                 Reason.REASON_NOT_FOUND);
-        refuses(
+        rejects(
                 () -> put(server, Put.newBuilder().setLease(7).setKeepLease(true)),
                 Status.Code.INVALID_ARGUMENT,
                 Reason.REASON_INVALID);
@@ -112,7 +112,7 @@ class LeaseServiceTest {
         void send() throws Exception;
     }
 
-    private static void refuses(Request request, Status.Code code, Reason reason) {
+    private static void rejects(Request request, Status.Code code, Reason reason) {
         var failure = catchThrowableOfType(Exception.class, request::send);
         assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(code);
         var trailers = Objects.requireNonNull(Status.trailersFromThrowable(failure));

@@ -90,7 +90,7 @@ class EtcdAuthTest {
 
     /// Otherwise one user would get another's response, and their own write would be lost.
     @Test
-    void usersWithTheSameSessionNameAreNotTakenForEachOther() throws Exception {
+    void sessionsWithTheSameNameAreSeparatePerUser() throws Exception {
         var server = members.alone();
         try (var client = client(List.of(server))) {
             addUsers(client);
@@ -106,7 +106,7 @@ class EtcdAuthTest {
                     Metadata.Key.of("balsa-once-bin", Metadata.BINARY_BYTE_MARSHALLER),
                     once.build().toByteArray());
             var put = PutRequest.newBuilder().setKey(copyFromUtf8("a/" + who.getKey()));
-            var answer =
+            var reply =
                     as(
                                     server,
                                     who.getKey(),
@@ -114,7 +114,7 @@ class EtcdAuthTest {
                                     KVGrpc.newBlockingStub(channel(server)))
                             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header))
                             .put(put.setPrevKv(true).build());
-            assertThat(answer.hasPrevKv()).isFalse();
+            assertThat(reply.hasPrevKv()).isFalse();
         }
         try (var root = client(List.of(server), "root", "secret")) {
             assertThat(get(root.getKVClient().get(bytes("a/root"))).getKvs()).hasSize(1);
@@ -123,7 +123,7 @@ class EtcdAuthTest {
     }
 
     @Test
-    void jetcdDoesWhatItsUserMayAtEveryMember() throws Exception {
+    void jetcdHasItsUsersPermissionsOnEveryMember() throws Exception {
         var servers = members.three();
         try (var client = client(servers)) {
             addUsers(client);
@@ -164,13 +164,13 @@ class EtcdAuthTest {
             ann.getWatchClient().watch(bytes("a"), shown::add, end::complete);
             assertThatThrownBy(
                             () -> {
-                                var refused = new CompletableFuture<WatchResponse>();
+                                var rejected = new CompletableFuture<WatchResponse>();
                                 ann.getWatchClient()
                                         .watch(
                                                 bytes("b"),
-                                                refused::complete,
-                                                failure -> refused.completeExceptionally(failure));
-                                refused.get(60, TimeUnit.SECONDS);
+                                                rejected::complete,
+                                                failure -> rejected.completeExceptionally(failure));
+                                rejected.get(60, TimeUnit.SECONDS);
                             })
                     .hasMessageContaining("permission denied");
             TestMembers.await(() -> {
@@ -197,7 +197,7 @@ class EtcdAuthTest {
     }
 
     @Test
-    void nobodySeesOrEndsTheLeasesOfOthers() throws Exception {
+    void usersCannotSeeOrRevokeTheLeasesOfOthers() throws Exception {
         var server = members.alone();
         try (var nobody = client(List.of(server))) {
             addUsers(nobody);
@@ -225,7 +225,7 @@ class EtcdAuthTest {
     }
 
     @Test
-    void onlyRootMayDoWhatConcernsEverybody() throws Exception {
+    void clusterWideOperationsRequireRoot() throws Exception {
         var server = members.alone();
         try (var nobody = client(List.of(server))) {
             addUsers(nobody);
@@ -258,7 +258,7 @@ class EtcdAuthTest {
 
     /// A password change invalidates existing tokens, and a wrong token is rejected.
     @Test
-    void tokensEndWithThePassword() throws Exception {
+    void aPasswordChangeInvalidatesTokens() throws Exception {
         var server = members.alone();
         try (var nobody = client(List.of(server))) {
             addUsers(nobody);
@@ -290,8 +290,8 @@ class EtcdAuthTest {
             addUsers(nobody);
         }
         var login = "{\"name\":\"ann\",\"password\":\"word\"}";
-        var answer = post(server, "/v3/auth/authenticate", login, "");
-        var token = answer.body().replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
+        var reply = post(server, "/v3/auth/authenticate", login, "");
+        var token = reply.body().replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
         var inA = "{\"key\":\"YQ==\"}";
         var inB = "{\"key\":\"Yg==\"}";
 
@@ -318,7 +318,7 @@ class EtcdAuthTest {
     }
 
     @Test
-    void needsAUserRootBeforeItAsksForPermissions() throws Exception {
+    void enablingAuthenticationRequiresARootUser() throws Exception {
         var server = members.alone();
         try (var client = client(List.of(server))) {
             assertThatThrownBy(() -> get(client.getAuthClient().authEnable()))

@@ -87,9 +87,9 @@ class EtcdClusterTest {
         try {
             call.run();
             return true;
-        } catch (StatusRuntimeException refused) {
-            if (refused.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
-                throw refused;
+        } catch (StatusRuntimeException rejected) {
+            if (rejected.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
+                throw rejected;
             }
             return false;
         }
@@ -119,9 +119,9 @@ class EtcdClusterTest {
         var remove =
                 MemberRemoveRequest.newBuilder().setID(leader.state().member().value()).build();
 
-        var answer = cluster(follower(servers)).memberRemove(remove);
+        var reply = cluster(follower(servers)).memberRemove(remove);
 
-        assertThat(answer.getMembersList()).hasSize(2);
+        assertThat(reply.getMembersList()).hasSize(2);
     }
 
     /// The other two members would be no majority of two voters.
@@ -148,7 +148,7 @@ class EtcdClusterTest {
     }
 
     @Test
-    void refusesInTheWordsOfEtcd() throws Exception {
+    void rejectsWithEtcdsErrors() throws Exception {
         var server = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
         var cluster = cluster(server);
         var wrong = "INVALID_ARGUMENT: etcdserver: given member URLs are invalid";

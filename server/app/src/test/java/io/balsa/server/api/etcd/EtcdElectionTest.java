@@ -107,7 +107,7 @@ class EtcdElectionTest {
     }
 
     @Test
-    void refusesInTheWordsOfEtcd() throws Exception {
+    void rejectsWithEtcdsErrors() throws Exception {
         var elections = elections(members.alone());
 
         assertThatThrownBy(() -> elections.leader(request()))

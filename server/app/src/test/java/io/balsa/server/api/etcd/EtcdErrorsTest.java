@@ -11,7 +11,7 @@ class EtcdErrorsTest {
     /// Clients compare the whole text.
     @ParameterizedTest
     @EnumSource
-    void givesEveryProblemOfTheStoreInTheWordsOfThatProblem(Problem problem) {
+    void keepsTheMessageOfEveryStoreError(Problem problem) {
         assertThat(EtcdErrors.of(problem).getDescription())
                 .isEqualTo("etcdserver: " + problem.message());
     }

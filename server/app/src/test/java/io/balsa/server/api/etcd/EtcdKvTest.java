@@ -66,10 +66,10 @@ class EtcdKvTest {
         assertThat(header.getClusterId()).isNotZero();
         assertThat(header.getRevision()).isEqualTo(2);
         assertThat(header.getRaftTerm()).isPositive();
-        var answer = kv.range(range("a").build());
-        assertThat(answer.getHeader().getRevision()).isEqualTo(3);
-        assertThat(answer.getCount()).isEqualTo(1);
-        assertThat(answer.getKvs(0))
+        var reply = kv.range(range("a").build());
+        assertThat(reply.getHeader().getRevision()).isEqualTo(3);
+        assertThat(reply.getCount()).isEqualTo(1);
+        assertThat(reply.getKvs(0))
                 .isEqualTo(
                         KeyValue.newBuilder()
                                 .setKey(copyFromUtf8("a"))
@@ -81,19 +81,19 @@ class EtcdKvTest {
     }
 
     @Test
-    void answersWithWhatWasOverwrittenOrDeleted() {
+    void returnsPreviousKeyValues() {
         assertThat(kv.put(put("a", "1").setPrevKv(true).build()).hasPrevKv()).isFalse();
         assertThat(kv.put(put("a", "2").setPrevKv(true).build()).getPrevKv().getValue())
                 .isEqualTo(copyFromUtf8("1"));
 
-        var answer = kv.deleteRange(delete("a").setPrevKv(true).build());
-        assertThat(answer.getDeleted()).isEqualTo(1);
-        assertThat(answer.getPrevKvs(0).getValue()).isEqualTo(copyFromUtf8("2"));
+        var reply = kv.deleteRange(delete("a").setPrevKv(true).build());
+        assertThat(reply.getDeleted()).isEqualTo(1);
+        assertThat(reply.getPrevKvs(0).getValue()).isEqualTo(copyFromUtf8("2"));
         assertThat(kv.range(range("a").build()).getKvsCount()).isZero();
     }
 
     @Test
-    void refusesWhatWouldTakeTooMuchWorkAndWritesNothing() throws Exception {
+    void rejectsTooExpensiveRequestsWithoutWriting() throws Exception {
         var limits = Map.of("limits.txn_keys_max", "9", "limits.response_bytes_max", "500");
         var strict =
                 KVGrpc.newBlockingStub(members.channel(members.alone(limits)))
@@ -135,10 +135,10 @@ class EtcdKvTest {
         }
         var page = range("b/").setRangeEnd(copyFromUtf8("b0")).setLimit(2);
 
-        var answer = kv.range(page.build());
-        assertThat(answer.getKvsList()).extracting(EtcdKvTest::key).containsExactly("b/1", "b/2");
-        assertThat(answer.getMore()).isTrue();
-        assertThat(answer.getCount()).isEqualTo(3);
+        var reply = kv.range(page.build());
+        assertThat(reply.getKvsList()).extracting(EtcdKvTest::key).containsExactly("b/1", "b/2");
+        assertThat(reply.getMore()).isTrue();
+        assertThat(reply.getCount()).isEqualTo(3);
         var newest = page.setSortOrder(SortOrder.DESCEND).setSortTarget(SortTarget.MOD);
         assertThat(kv.range(newest.build()).getKvsList())
                 .extracting(EtcdKvTest::key)
@@ -147,19 +147,19 @@ class EtcdKvTest {
     }
 
     @Test
-    void answersManyPairsAtOnce() {
+    void returnsManyKeysInOneResponse() {
         for (var i = 0; i < 50; i++) {
             kv.put(put("key-%02d".formatted(i), "value").build());
         }
 
         var all = ByteString.copyFrom(new byte[1]);
-        var answer = kv.range(RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build());
-        assertThat(answer.getKvsList()).hasSize(50);
-        assertThat(answer.getKvs(49).getValue()).isEqualTo(copyFromUtf8("value"));
+        var reply = kv.range(RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build());
+        assertThat(reply.getKvsList()).hasSize(50);
+        assertThat(reply.getKvs(49).getValue()).isEqualTo(copyFromUtf8("value"));
     }
 
     @Test
-    void readsLocallyWhenAsked() {
+    void servesSerializableReads() {
         kv.put(put("a", "1").build());
 
         assertThat(kv.range(range("a").setSerializable(true).build()).getCount()).isEqualTo(1);
@@ -196,7 +196,7 @@ class EtcdKvTest {
     }
 
     @Test
-    void readsWhatWasThereUntilItIsCompacted() {
+    void readsOldRevisionsUntilTheyAreCompacted() {
         kv.put(put("a", "1").build());
         kv.put(put("a", "2").build());
         kv.deleteRange(delete("a").build());
@@ -208,17 +208,17 @@ class EtcdKvTest {
 
         assertThat(compacted.getHeader().getRevision()).isEqualTo(4);
         assertThat(kv.range(range("a").setRevision(3).build()).getCount()).isEqualTo(1);
-        refuses(
+        rejects(
                 "OUT_OF_RANGE: etcdserver: mvcc: required revision has been compacted",
                 () -> kv.range(range("a").setRevision(2).build()),
                 () -> kv.compact(compaction(3).build()));
-        refuses(
+        rejects(
                 "OUT_OF_RANGE: etcdserver: mvcc: required revision is a future revision",
                 () -> kv.compact(compaction(5).build()));
     }
 
     @Test
-    void streamsARangeInPiecesThatMakeUpOneAnswer() {
+    void streamsARangeInChunksThatMergeIntoOneResponse() {
         for (var i = 0; i < 100; i++) {
             kv.put(put("k%02d".formatted(i), "v".repeat(9_000)).build());
         }
@@ -232,47 +232,47 @@ class EtcdKvTest {
                         range("k05").build(),
                         range("x").build())) {
             var whole = RangeResponse.newBuilder();
-            var pieces = 0;
-            for (var stream = kv.rangeStream(request); stream.hasNext(); pieces++) {
+            var chunks = 0;
+            for (var stream = kv.rangeStream(request); stream.hasNext(); chunks++) {
                 whole.mergeFrom(stream.next().getRangeResponse());
             }
 
             assertThat(whole.build()).isEqualTo(kv.range(request));
-            assertThat(pieces > 1).isEqualTo(whole.getKvsCount() > 10);
+            assertThat(chunks > 1).isEqualTo(whole.getKvsCount() > 10);
         }
     }
 
     @Test
-    void refusesInEtcdsWords() {
+    void rejectsWithEtcdsErrors() {
         var empty = RequestOp.getDefaultInstance();
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: key is not provided",
                 () -> kv.put(put("", "1").build()),
                 () -> kv.range(range("").build()),
                 () -> kv.deleteRange(delete("").build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: value is provided",
                 () -> kv.put(put("a", "1").setIgnoreValue(true).build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: key not found",
                 () -> kv.put(put("a", "").setIgnoreValue(true).build()),
                 () -> kv.txn(TxnRequest.newBuilder().addSuccess(empty).build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: invalid sort option",
                 () -> kv.range(range("a").setSortTargetValue(9).build()),
                 () -> kv.range(range("a").setSortOrderValue(9).build()));
-        refuses(
+        rejects(
                 "OUT_OF_RANGE: etcdserver: mvcc: required revision is a future revision",
                 () -> kv.range(range("a").setRevision(99).build()));
     }
 
     @Test
-    void refusesTransactionsThatMakeNoSense() {
+    void rejectsInvalidTransactions() {
         var put = RequestOp.newBuilder().setRequestPut(put("a", "1")).build();
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: duplicate key given in txn request",
                 () -> kv.txn(TxnRequest.newBuilder().addSuccess(put).addSuccess(put).build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: too many operations in txn request",
                 () ->
                         kv.txn(
@@ -281,7 +281,7 @@ class EtcdKvTest {
                                         .addCompare(absent("b"))
                                         .addCompare(absent("c"))
                                         .build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: balsa: unknown compare target",
                 () ->
                         kv.txn(
@@ -291,25 +291,25 @@ class EtcdKvTest {
     }
 
     @Test
-    void refusesWhatItDoesNotHave() {
-        refuses(
+    void rejectsUnsupportedFeatures() {
+        rejects(
                 "NOT_FOUND: etcdserver: requested lease not found",
                 () -> kv.put(put("a", "1").setLease(5).build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: lease is provided",
                 () -> kv.put(put("a", "1").setLease(5).setIgnoreLease(true).build()));
-        refuses(
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: key not found",
                 () -> kv.put(put("new", "1").setIgnoreLease(true).build()));
-        refuses(
+        rejects(
                 "UNIMPLEMENTED: balsa: RangeStream neither sorts nor filters",
                 () -> kv.rangeStream(range("a").setSortOrder(SortOrder.DESCEND).build()).next(),
                 () -> kv.rangeStream(range("a").setMinModRevision(2).build()).next());
     }
 
     @Test
-    void refusesKeysValuesAndRequestsThatAreTooLarge() {
-        refuses(
+    void rejectsKeysValuesAndRequestsThatAreTooLarge() {
+        rejects(
                 "INVALID_ARGUMENT: etcdserver: request is too large",
                 () -> kv.put(put("k".repeat(101), "1").build()),
                 () -> kv.range(range("k".repeat(101)).build()),
@@ -318,7 +318,7 @@ class EtcdKvTest {
         assertThat(kv.put(put("k".repeat(100), "v".repeat(9_000)).build()).hasHeader()).isTrue();
     }
 
-    private static void refuses(String status, ThrowingCallable... calls) {
+    private static void rejects(String status, ThrowingCallable... calls) {
         for (var call : calls) {
             assertThatThrownBy(call)
                     .isInstanceOf(StatusRuntimeException.class)
@@ -350,7 +350,7 @@ class EtcdKvTest {
                 .build();
     }
 
-    private static String key(KeyValue pair) {
-        return pair.getKey().toStringUtf8();
+    private static String key(KeyValue keyValue) {
+        return keyValue.getKey().toStringUtf8();
     }
 }

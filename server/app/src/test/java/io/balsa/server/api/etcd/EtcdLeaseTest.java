@@ -65,7 +65,7 @@ class EtcdLeaseTest {
     }
 
     @Test
-    void tellsTimeAndKeysOfALease() throws Exception {
+    void returnsTheTtlAndKeysOfALease() throws Exception {
         var server = members.alone();
         var _ = grant(server, 1_000, 8);
         var _ = grant(server, 100, -7);
@@ -82,7 +82,7 @@ class EtcdLeaseTest {
     }
 
     @Test
-    void refusesInTheWordsOfEtcd() throws Exception {
+    void rejectsWithEtcdsErrors() throws Exception {
         var server = members.alone();
         var _ = grant(server, 100, 7);
 
@@ -102,7 +102,7 @@ class EtcdLeaseTest {
     }
 
     @Test
-    void refusesMoreLeasesThanItsLimit() throws Exception {
+    void rejectsMoreLeasesThanItsLimit() throws Exception {
         var server = members.alone(Map.of("limits.leases_max", "2"));
         var _ = grant(server, 100, 1);
         var _ = grant(server, 100, 2);
@@ -119,8 +119,8 @@ class EtcdLeaseTest {
         for (var id = 1; id <= 50; id++) {
             var _ = grant(server, 100, id);
         }
-        var answers = new KeepAlives();
-        var stream = LeaseGrpc.newStub(channel(server)).leaseKeepAlive(answers);
+        var replies = new KeepAlives();
+        var stream = LeaseGrpc.newStub(channel(server)).leaseKeepAlive(replies);
 
         for (var id = 1; id <= 51; id++) {
             stream.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
@@ -128,12 +128,12 @@ class EtcdLeaseTest {
         stream.onCompleted();
 
         for (var id = 1; id <= 51; id++) {
-            var answer = answers.next();
-            assertThat(answer.getID()).isEqualTo(id);
-            assertThat(answer.getTTL()).isEqualTo(id == 51 ? 0 : 100);
-            assertThat(answer.getHeader().getRevision()).isEqualTo(1);
+            var reply = replies.next();
+            assertThat(reply.getID()).isEqualTo(id);
+            assertThat(reply.getTTL()).isEqualTo(id == 51 ? 0 : 100);
+            assertThat(reply.getHeader().getRevision()).isEqualTo(1);
         }
-        TestMembers.await(answers::isCompleted);
+        TestMembers.await(replies::isCompleted);
     }
 
     /// More than one command deletes, and more than are read at a time.
@@ -159,7 +159,7 @@ class EtcdLeaseTest {
     }
 
     @Test
-    void thousandsOfLeasesThatEndAtOnceAreGoneSoon() throws Exception {
+    void thousandsOfLeasesThatExpireTogetherAreRevokedPromptly() throws Exception {
         var server =
                 members.alone(Map.of("limits.txn_operations_max", Integer.toString(AT_A_TIME)));
         for (var granted = 0; granted < MANY; granted += AT_A_TIME) {
@@ -185,15 +185,15 @@ class EtcdLeaseTest {
         }
         try {
             return kv(server).txn(txn.build()).getSucceeded();
-        } catch (StatusRuntimeException refused) {
-            assertThat(refused).hasMessageContaining("requested lease not found");
+        } catch (StatusRuntimeException rejected) {
+            assertThat(rejected).hasMessageContaining("requested lease not found");
             return false;
         }
     }
 
     /// The lease outlives its leader as long as it is renewed, through any member, and no longer.
     @Test
-    void aLeaseSurvivesItsLeaderAndThenEnds() throws Exception {
+    void aLeaseSurvivesItsLeaderAndThenExpires() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var rest = new ArrayList<>(servers);
@@ -228,10 +228,10 @@ class EtcdLeaseTest {
     }
 
     private long renew(Server server) throws Exception {
-        var answers = new KeepAlives();
-        var stream = LeaseGrpc.newStub(channel(server)).leaseKeepAlive(answers);
+        var replies = new KeepAlives();
+        var stream = LeaseGrpc.newStub(channel(server)).leaseKeepAlive(replies);
         stream.onNext(LeaseKeepAliveRequest.newBuilder().setID(7).build());
-        var ttl = answers.next().getTTL();
+        var ttl = replies.next().getTTL();
         stream.onCompleted();
         return ttl;
     }
@@ -281,11 +281,11 @@ class EtcdLeaseTest {
 
     /// The responses of one stream.
     private static final class KeepAlives implements StreamObserver<LeaseKeepAliveResponse> {
-        private final BlockingQueue<LeaseKeepAliveResponse> answers = new LinkedBlockingQueue<>();
+        private final BlockingQueue<LeaseKeepAliveResponse> replies = new LinkedBlockingQueue<>();
         private volatile boolean isCompleted;
 
         LeaseKeepAliveResponse next() throws InterruptedException {
-            var next = answers.poll(60, TimeUnit.SECONDS);
+            var next = replies.poll(60, TimeUnit.SECONDS);
             assertThat(next).isNotNull();
             return next;
         }
@@ -295,8 +295,8 @@ class EtcdLeaseTest {
         }
 
         @Override
-        public void onNext(LeaseKeepAliveResponse answer) {
-            answers.add(answer);
+        public void onNext(LeaseKeepAliveResponse reply) {
+            replies.add(reply);
         }
 
         @Override

@@ -46,7 +46,7 @@ class EtcdLockTest {
     private final Map<Server, ManagedChannel> channels = new HashMap<>();
 
     @Test
-    void clientsOfAllMembersGetALockInTheOrderInWhichTheyAsked() throws Exception {
+    void clientsOfAllMembersAcquireALockInFifoOrder() throws Exception {
         var servers = members.three();
         var waiting = new ArrayList<ListenableFuture<LockResponse>>();
         for (var client = 1; client <= 9; client++) {
@@ -92,15 +92,15 @@ class EtcdLockTest {
     void aClientWhoseDeadlinePassesLeavesTheQueue() throws Exception {
         var server = members.alone();
         var _ = get(lock(server, 0));
-        var impatient = locks(server).withDeadlineAfter(100, TimeUnit.MILLISECONDS);
+        var withTimeouts = locks(server).withDeadlineAfter(100, TimeUnit.MILLISECONDS);
 
-        assertThatThrownBy(() -> get(impatient.lock(request(0))))
+        assertThatThrownBy(() -> get(withTimeouts.lock(request(0))))
                 .hasMessageContaining("DEADLINE_EXCEEDED");
         awaitQueue(server, 1);
     }
 
     @Test
-    void theNextClientGetsTheLockWhenTheLeaseOfTheHolderEnds() throws Exception {
+    void theNextClientGetsTheLockWhenTheHoldersLeaseExpires() throws Exception {
         var server = members.alone(TestMembers.LONGER_LEASES);
         grant(server, 1, 1);
         grant(server, 2, 100);
@@ -110,7 +110,7 @@ class EtcdLockTest {
     }
 
     @Test
-    void aClientWhoseLeaseEndsWhileItWaitsHearsOfItAtOnce() throws Exception {
+    void aWaiterFailsImmediatelyWhenItLosesItsLease() throws Exception {
         var server = members.alone();
         grant(server, 1, 100);
         grant(server, 2, 100);
@@ -125,7 +125,7 @@ class EtcdLockTest {
     }
 
     @Test
-    void aHolderThatAsksAgainHoldsTheSameLock() throws Exception {
+    void aHolderThatRetriesHoldsTheSameLock() throws Exception {
         var server = members.alone();
         grant(server, 1, 100);
         var held = get(lock(server, 1));
@@ -138,7 +138,7 @@ class EtcdLockTest {
     /// The first request ends long after the client has retried. That must not remove the client
     /// from the queue.
     @Test
-    void aWaitingClientThatAsksAgainKeepsItsPlace() throws Exception {
+    void aWaiterThatRetriesKeepsItsPlace() throws Exception {
         var servers = members.three();
         var server = servers.getFirst();
         for (var client = 1; client <= 3; client++) {
@@ -216,7 +216,7 @@ class EtcdLockTest {
     }
 
     @Test
-    void waitingClientsAreToldAfterTenSecondsWithoutALeader() throws Exception {
+    void waitersFailAfterTenSecondsWithoutALeader() throws Exception {
         var servers = members.three();
         var last = servers.getFirst();
         var _ = get(lock(last, 0));
@@ -252,7 +252,7 @@ class EtcdLockTest {
     }
 
     @Test
-    void refusesToWaitOverTheLimitOfWatches() throws Exception {
+    void rejectsToWaitOverTheLimitOfWatches() throws Exception {
         var server = members.alone(Map.of("limits.watches_per_connection_max", "1"));
         var _ = get(lock(server, 0));
 
@@ -262,7 +262,7 @@ class EtcdLockTest {
     }
 
     @Test
-    void refusesInTheWordsOfEtcd() throws Exception {
+    void rejectsWithEtcdsErrors() throws Exception {
         var server = members.alone();
 
         assertThatThrownBy(() -> get(lock(server, 9)))

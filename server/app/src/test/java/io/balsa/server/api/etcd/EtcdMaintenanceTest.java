@@ -124,7 +124,7 @@ class EtcdMaintenanceTest {
     }
 
     @Test
-    void aFullStoreRefusesPutsAndRaisesAnAlarmUntilKeysAreDeleted() throws Exception {
+    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
         var servers = members.startAll(settings);
@@ -158,7 +158,7 @@ class EtcdMaintenanceTest {
     }
 
     @Test
-    void thatAlarmCanBeRaisedAndClearedByHand() throws Exception {
+    void theNoSpaceAlarmCanBeRaisedAndDisarmedManually() throws Exception {
         var servers = members.three();
         var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
         var alarm = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE);
@@ -221,7 +221,7 @@ class EtcdMaintenanceTest {
     }
 
     @Test
-    void hasNoOlderVersionToGoTo() throws Exception {
+    void rejectsDowngrades() throws Exception {
         var maintenance = maintenance(members.alone());
         var request = DowngradeRequest.newBuilder().setVersion("3.4.0");
 

@@ -75,7 +75,7 @@ class EtcdToolsTest {
 
     /// jetcd resumes its watch on another member, and requires a leader.
     @Test
-    void jetcdsWatchesGoOnWhenAMemberIsLost() throws Exception {
+    void jetcdsWatchesResumeWhenAMemberIsLost() throws Exception {
         var servers = members.three();
         var endpoints = servers.stream().map(server -> "http://" + server.clientAddress()).toList();
         var shown = new LinkedBlockingQueue<WatchEvent>();
@@ -170,19 +170,19 @@ class EtcdToolsTest {
 
         for (var linearizable : List.of(true, false)) {
             var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
-            var answer = cluster.memberList(request);
-            assertThat(answer.getMembersList())
+            var reply = cluster.memberList(request);
+            assertThat(reply.getMembersList())
                     .extracting(Member::getID)
                     .containsExactly(1L, 2L, 3L);
-            assertThat(answer.getMembers(0).getPeerURLsList())
+            assertThat(reply.getMembers(0).getPeerURLsList())
                     .containsExactly("http://" + server.peerAddress());
-            assertThat(answer.getMembers(0).getClientURLsList())
+            assertThat(reply.getMembers(0).getClientURLsList())
                     .containsExactly("http://" + server.clientAddress());
         }
     }
 
     @Test
-    void saysHowAMemberIsDoing() throws Exception {
+    void reportsMemberStatus() throws Exception {
         var server = members.alone();
         var channel = members.channel(server);
         var maintenance = MaintenanceGrpc.newBlockingStub(channel);

@@ -67,7 +67,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void showsPutsAndDeletionsWithWhatWasThereBefore() throws Exception {
+    void deliversPutsAndDeletesWithPreviousValues() throws Exception {
         put("a", "1");
         var created = watches.create(watch("a").setPrevKv(true));
         put("a", "2");
@@ -82,19 +82,19 @@ class EtcdWatchTest {
         assertThat(watches.events(3))
                 .containsExactly(
                         Event.newBuilder()
-                                .setKv(pair("a", "2", 2, 3, 2))
-                                .setPrevKv(pair("a", "1", 2, 2, 1))
+                                .setKv(keyValue("a", "2", 2, 3, 2))
+                                .setPrevKv(keyValue("a", "1", 2, 2, 1))
                                 .build(),
                         Event.newBuilder()
                                 .setType(EventType.DELETE)
-                                .setKv(pair("a", "", 0, 5, 0))
-                                .setPrevKv(pair("a", "2", 2, 3, 2))
+                                .setKv(keyValue("a", "", 0, 5, 0))
+                                .setPrevKv(keyValue("a", "2", 2, 3, 2))
                                 .build(),
-                        Event.newBuilder().setKv(pair("a", "4", 6, 6, 1)).build());
+                        Event.newBuilder().setKv(keyValue("a", "4", 6, 6, 1)).build());
     }
 
     @Test
-    void showsARevisionWholeAndOnlyWhatIsWatched() throws Exception {
+    void deliversWholeRevisionsAndOnlyWatchedKeys() throws Exception {
         watches.create(watch("a").setRangeEnd(copyFromUtf8("b")));
         var txn = TxnRequest.newBuilder();
         for (var key : List.of("a2", "b", "a1")) {
@@ -151,33 +151,33 @@ class EtcdWatchTest {
     }
 
     @Test
-    void answersWhatCannotBeWatchedInEtcdsWords() throws Exception {
+    void rejectsInvalidWatchesWithEtcdsErrors() throws Exception {
         watches.create(watch("a").setWatchId(3));
 
-        refused(watch("a").setWatchId(3), "mvcc: duplicate watch ID provided on the WatchStream");
-        refused(watch("b").setRangeEnd(copyFromUtf8("a")), "mvcc: watcher range is empty");
-        refused(
+        rejected(watch("a").setWatchId(3), "mvcc: duplicate watch ID provided on the WatchStream");
+        rejected(watch("b").setRangeEnd(copyFromUtf8("a")), "mvcc: watcher range is empty");
+        rejected(
                 watch("a").setStartRevision(-1),
                 "etcdserver: mvcc: required revision has been compacted");
         for (var i = 0; i < 8; i++) {
             assertThat(watches.create(watch("a")).getCanceled()).isFalse();
         }
-        refused(
+        rejected(
                 watch("a"),
                 "balsa: this connection has 9 watches, and may not have more"
                         + " (limits.watches_per_connection_max)");
     }
 
-    private void refused(WatchCreateRequest.Builder request, String reason) throws Exception {
-        var answer = watches.create(request);
-        assertThat(answer.getCreated()).isTrue();
-        assertThat(answer.getCanceled()).isTrue();
-        assertThat(answer.getWatchId()).isEqualTo(-1);
-        assertThat(answer.getCancelReason()).isEqualTo(reason);
+    private void rejected(WatchCreateRequest.Builder request, String reason) throws Exception {
+        var reply = watches.create(request);
+        assertThat(reply.getCreated()).isTrue();
+        assertThat(reply.getCanceled()).isTrue();
+        assertThat(reply.getWatchId()).isEqualTo(-1);
+        assertThat(reply.getCancelReason()).isEqualTo(reason);
     }
 
     @Test
-    void endsAWatchWhenAsked() throws Exception {
+    void cancelsAWatchOnRequest() throws Exception {
         watches.create(watch("a"));
         watches.create(watch("a"));
         watches.cancel(5);
@@ -192,7 +192,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void tellsHowFarItIsWhenAskedAndWhenThereIsNothingElseToTell() throws Exception {
+    void reportsProgressOnRequestAndWhenIdle() throws Exception {
         watches.create(watch("a").setStartRevision(1));
         put("b", "1");
         watches.requestProgress();
@@ -213,7 +213,7 @@ class EtcdWatchTest {
 
     /// The client may know later revisions from another member, and must not go back.
     @Test
-    void tellsNoProgressBeforeAllWatchesHaveBegun() throws Exception {
+    void reportsNoProgressBeforeAllWatchesHaveStarted() throws Exception {
         watches.create(watch("a"));
         watches.create(watch("a").setStartRevision(4));
         watches.requestProgress();
@@ -226,7 +226,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void splitsLargeResponsesForThoseWhoWantThat() throws Exception {
+    void fragmentsLargeResponsesOnRequest() throws Exception {
         putMany(700);
         watches.create(watch("a").setStartRevision(1).setPrevKv(true).setFragment(true));
 
@@ -242,7 +242,7 @@ class EtcdWatchTest {
 
     /// Far more than fits into the buffers of a connection.
     @Test
-    void aClientThatDoesNotReadMissesNothingAndHoldsNobodyUp() throws Exception {
+    void aSlowClientMissesNothingAndBlocksNoOther() throws Exception {
         watches.create(watch("a"));
         try (var other = new WatchReader(members.channel(server))) {
             other.create(watch("a"));
@@ -276,8 +276,8 @@ class EtcdWatchTest {
                 new WatchReader(
                         stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
         assertThat(demanding.end().getDescription()).isEqualTo("etcdserver: no leader");
-        try (var patient = new WatchReader(stub)) {
-            assertThat(patient.create(watch("a")).getCreated()).isTrue();
+        try (var generous = new WatchReader(stub)) {
+            assertThat(generous.create(watch("a")).getCreated()).isTrue();
         }
     }
 
@@ -310,7 +310,7 @@ class EtcdWatchTest {
         var _ = kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(copyFromUtf8(key)).build());
     }
 
-    private static KeyValue pair(
+    private static KeyValue keyValue(
             String key, String value, long created, long modified, long version) {
         return KeyValue.newBuilder()
                 .setKey(copyFromUtf8(key))

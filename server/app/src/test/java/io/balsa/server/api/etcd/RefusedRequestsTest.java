@@ -43,7 +43,7 @@ class RefusedRequestsTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void areAnsweredInTheWordsOfEtcdAndLeaveNoEntryInTheLog() throws Exception {
+    void getEtcdsErrorsAndLeaveNoEntryInTheLog() throws Exception {
         var server = members.alone();
         var channel = members.channel(server);
         var kv = KVGrpc.newBlockingStub(channel);
@@ -56,9 +56,10 @@ class RefusedRequestsTest {
         // Repeats if the member has written an entry of its own, as it does soon after starting.
         TestMembers.await(() -> {
             var before = server.state().lastEntry();
-            assertRefused("too large lease TTL", () -> leases.leaseGrant(forEver));
-            assertRefused("lease already exists", () -> leases.leaseGrant(taken));
-            assertRefused("mvcc: required revision is a future revision", () -> kv.compact(future));
+            assertRejected("too large lease TTL", () -> leases.leaseGrant(forEver));
+            assertRejected("lease already exists", () -> leases.leaseGrant(taken));
+            assertRejected(
+                    "mvcc: required revision is a future revision", () -> kv.compact(future));
             sendBadTransactions(kv);
             sendBadOperations(kv);
             sendWhatTheStateForbids(channel);
@@ -67,7 +68,7 @@ class RefusedRequestsTest {
     }
 
     @Test
-    void enterTheLogIfAnEarlierCopyMayBeOnItsWay() throws Exception {
+    void enterTheLogIfAnEarlierAttemptMayBeInFlight() throws Exception {
         var server = members.alone();
         var channel = members.channel(server);
         var unknownLease = PUT.toBuilder().setLease(8).build();
@@ -75,17 +76,17 @@ class RefusedRequestsTest {
 
         TestMembers.await(() -> {
             var before = server.state().lastEntry();
-            assertRefused(
+            assertRejected(
                     "requested lease not found",
                     () -> numbered(channel, 1, true).put(unknownLease));
             return server.state().lastEntry().equals(before);
         });
-        assertRefused(
+        assertRejected(
                 "requested lease not found", () -> numbered(channel, 1, false).put(unknownLease));
 
         var grant = LeaseGrantRequest.newBuilder().setID(8).setTTL(3_600).build();
         assertThat(LeaseGrpc.newBlockingStub(channel).leaseGrant(grant).getID()).isEqualTo(8);
-        assertRefused(
+        assertRejected(
                 "requested lease not found", () -> numbered(channel, 1, true).put(unknownLease));
     }
 
@@ -143,18 +144,18 @@ class RefusedRequestsTest {
         var revoke = LeaseRevokeRequest.newBuilder().setID(8).build();
         var nobody = AuthUserDeleteRequest.newBuilder().setName("nobody").build();
 
-        assertRefused("requested lease not found", () -> kv.put(unknownLease));
-        assertRefused("key not found", () -> kv.put(unknownKey));
-        assertRefused(
+        assertRejected("requested lease not found", () -> kv.put(unknownLease));
+        assertRejected("key not found", () -> kv.put(unknownKey));
+        assertRejected(
                 "requested lease not found",
                 () -> kv.txn(after(RequestOp.newBuilder().setRequestPut(unknownLease))));
-        assertRefused(
+        assertRejected(
                 "mvcc: required revision is a future revision",
                 () -> kv.txn(after(RequestOp.newBuilder().setRequestRange(future))));
-        assertRefused(
+        assertRejected(
                 "requested lease not found",
                 () -> LeaseGrpc.newBlockingStub(channel).leaseRevoke(revoke));
-        assertRefused(
+        assertRejected(
                 "user name not found", () -> AuthGrpc.newBlockingStub(channel).userDelete(nobody));
     }
 
@@ -171,22 +172,22 @@ class RefusedRequestsTest {
         var unknownOrder =
                 RangeRequest.newBuilder().setKey(PUT.getKey()).setSortOrderValue(9).build();
 
-        assertRefused("key is not provided", () -> kv.put(PutRequest.getDefaultInstance()));
-        assertRefused(
+        assertRejected("key is not provided", () -> kv.put(PutRequest.getDefaultInstance()));
+        assertRejected(
                 "key is not provided",
                 () -> kv.deleteRange(DeleteRangeRequest.getDefaultInstance()));
-        assertRefused("request is too large", () -> kv.put(hugeKey));
-        assertRefused("value is provided", () -> kv.put(twoValues));
-        assertRefused("mvcc: required revision is a future revision", () -> kv.range(future));
-        assertRefused("invalid sort option", () -> kv.range(unknownOrder));
+        assertRejected("request is too large", () -> kv.put(hugeKey));
+        assertRejected("value is provided", () -> kv.put(twoValues));
+        assertRejected("mvcc: required revision is a future revision", () -> kv.range(future));
+        assertRejected("invalid sort option", () -> kv.range(unknownOrder));
     }
 
     private static void sendBadTransactions(KVBlockingStub kv) {
-        assertRefused("duplicate key given in txn request", () -> kv.txn(puts(2)));
-        assertRefused("too many operations in txn request", () -> kv.txn(puts(10_000)));
+        assertRejected("duplicate key given in txn request", () -> kv.txn(puts(2)));
+        assertRejected("too many operations in txn request", () -> kv.txn(puts(10_000)));
         // Too deep for the store, for the service, and for protobuf.
         for (var depth : List.of(9, 40, 1_000)) {
-            assertRefused("transactions are nested too deeply", () -> kv.txn(nested(depth)));
+            assertRejected("transactions are nested too deeply", () -> kv.txn(nested(depth)));
         }
     }
 
@@ -210,7 +211,7 @@ class RefusedRequestsTest {
         return txn;
     }
 
-    private static void assertRefused(String words, ThrowingCallable request) {
-        assertThatThrownBy(request).hasMessageContaining("etcdserver: " + words);
+    private static void assertRejected(String text, ThrowingCallable request) {
+        assertThatThrownBy(request).hasMessageContaining("etcdserver: " + text);
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A client's watch stream, which reads only on demand.
 public final class WatchReader implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final BlockingQueue<WatchResponse> arrived = new LinkedBlockingQueue<>();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
@@ -63,7 +63,7 @@ public final class WatchReader implements AutoCloseable {
     /// The next response.
     public WatchResponse next() throws InterruptedException {
         call.join().request(1);
-        var next = arrived.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        var next = arrived.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError(
                     end.isDone() ? "the stream has ended: " + end.join() : "no response in time");
@@ -83,7 +83,7 @@ public final class WatchReader implements AutoCloseable {
     /// The status with which the stream ends.
     Status end() throws Exception {
         call.join().request(1);
-        return end.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return end.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

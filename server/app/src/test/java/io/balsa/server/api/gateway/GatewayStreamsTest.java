@@ -46,7 +46,7 @@ class GatewayStreamsTest {
     }
 
     @Test
-    void answersEveryRequestOfABody() throws Exception {
+    void respondsToEveryRequestOfABody() throws Exception {
         var server = members.alone();
         var two = "{'create_request':{'key':'YQ=='}} {'create_request':{'key':'Yg=='}}";
         try (var watch = new ChunkedReader(server, "/v3/watch", two)) {
@@ -57,7 +57,7 @@ class GatewayStreamsTest {
     }
 
     @Test
-    void endsAStreamWhoseServiceHasAnsweredAndGoesOnWithTheConnection() throws Exception {
+    void endsACompletedStreamAndReusesTheConnection() throws Exception {
         var server = members.alone();
         http.postJson(server, "/v3/lease/grant", "{'TTL':60,'ID':7}");
 
@@ -73,7 +73,7 @@ class GatewayStreamsTest {
     @Test
     void givesAStreamThatFailsAtOnceTheStatusOfItsError() throws Exception {
         var server = members.start(withoutAGroup());
-        var refused =
+        var rejected =
                 http.send(
                         server,
                         "POST",
@@ -82,8 +82,8 @@ class GatewayStreamsTest {
                         "grpc-metadata-hasleader",
                         "true");
 
-        assertThat(refused.statusCode()).isEqualTo(503);
-        assertThat(refused.body()).contains("\"error\":\"etcdserver: no leader\"", "\"code\":14");
+        assertThat(rejected.statusCode()).isEqualTo(503);
+        assertThat(rejected.body()).contains("\"error\":\"etcdserver: no leader\"", "\"code\":14");
     }
 
     private Map<String, String> withoutAGroup() throws Exception {

@@ -79,9 +79,9 @@ class GatewayTest {
                 "{'key':'YQ=='} {'key':'YQ=='}     | after the end of the JSON object",
             })
     void saysWhereARequestIsWrong(String body, String reason) throws Exception {
-        var answer = http.post(members.alone(), "/v3/kv/range", body);
+        var reply = http.post(members.alone(), "/v3/kv/range", body);
 
-        assertThat(answer).startsWith("400 ").endsWith(",\"code\":3}").contains(reason);
+        assertThat(reply).startsWith("400 ").endsWith(",\"code\":3}").contains(reason);
     }
 
     @Test
@@ -102,7 +102,7 @@ class GatewayTest {
     }
 
     @Test
-    void answersErrorsWithTheCodeOfGrpcAndItsHttpStatus() throws Exception {
+    void reportsErrorsWithTheGrpcCodeAndItsHttpStatus() throws Exception {
         var server = members.alone();
 
         var why = "etcdserver: mvcc: required revision is a future revision";
@@ -121,7 +121,7 @@ class GatewayTest {
 
     /// As JSON, the largest request is a third larger.
     @Test
-    void takesWhatGrpcTakesAndNoMore() throws Exception {
+    void hasTheSameSizeLimitAsGrpc() throws Exception {
         var server = members.alone();
         var most = 1_572_864;
 
@@ -143,7 +143,7 @@ class GatewayTest {
         var server = members.alone(Map.of("admin.token_file", token.toString()));
         var update = "{\"ID\":\"1\",\"peerURLs\":[\"http://127.0.0.1:1\"]}";
 
-        var refused = http.post(server, "/v3/cluster/member/update", update);
+        var rejected = http.post(server, "/v3/cluster/member/update", update);
         var admitted =
                 http.send(
                         server,
@@ -153,14 +153,14 @@ class GatewayTest {
                         "authorization",
                         "Bearer a-token-of-some-length-0123456789");
 
-        assertThat(refused).startsWith("401 ").endsWith(",\"code\":16}");
+        assertThat(rejected).startsWith("401 ").endsWith(",\"code\":16}");
         assertThat(admitted.body()).contains("member URLs are invalid");
         assertThat(ask(server, "cluster/member/list", "{}").at("/members/0/ID").textValue())
                 .isEqualTo("1");
     }
 
     @Test
-    void tellsClientsAVersionOfPlainNumbers() throws Exception {
+    void reportsANumericVersion() throws Exception {
         var server = members.alone();
 
         var version = http.json(server, "/version");

@@ -45,17 +45,17 @@ class GatewayWithoutAQuorumTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void aLeaderAnswersEveryRequest() throws Exception {
+    void aLeaderRespondsToEveryRequest() throws Exception {
         var servers = members.threeWithSlowStepDown();
-        assertThatAllAreAnswered(leaveAlone(TestMembers.leader(servers), servers));
+        assertThatAllGetAResponse(leaveAlone(TestMembers.leader(servers), servers));
     }
 
     @Test
-    void aFollowerAnswersEveryRequest() throws Exception {
+    void aFollowerRespondsToEveryRequest() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var follower = servers.stream().filter(server -> server != leader).findFirst();
-        assertThatAllAreAnswered(leaveAlone(follower.orElseThrow(), servers));
+        assertThatAllGetAResponse(leaveAlone(follower.orElseThrow(), servers));
     }
 
     private Server leaveAlone(Server last, List<Server> servers) throws Exception {
@@ -64,18 +64,18 @@ class GatewayWithoutAQuorumTest {
         return last;
     }
 
-    private void assertThatAllAreAnswered(Server server) throws Exception {
-        var answers = new TreeMap<String, Future<String>>();
+    private void assertThatAllGetAResponse(Server server) throws Exception {
+        var replies = new TreeMap<String, Future<String>>();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var path : GatewayPaths.methods().keySet()) {
                 if (!ENDLESS.contains(path)) {
                     Callable<String> request =
                             () -> http.post(server, "/v3/" + path, BODIES.getOrDefault(path, "{}"));
-                    answers.put(path, clients.submit(request));
+                    replies.put(path, clients.submit(request));
                 }
             }
         }
-        assertThat(answers)
-                .allSatisfy((_, answer) -> assertThat(answer.state()).isEqualTo(State.SUCCESS));
+        assertThat(replies)
+                .allSatisfy((_, reply) -> assertThat(reply.state()).isEqualTo(State.SUCCESS));
     }
 }

@@ -38,7 +38,7 @@ class MutatedRequestsTest {
                     LeaseGrantRequest.getDefaultInstance(),
                     "{\"TTL\":60,\"ID\":\"7\"}");
 
-    private static final String[] PIECES = {
+    private static final String[] FRAGMENTS = {
         "{", "}", "[", "]", ",", ":", "\"", "null", "true", "-1", "1e999", "\\u0000", "é", " ", "{}"
     };
 
@@ -49,23 +49,23 @@ class MutatedRequestsTest {
         for (var i = random.nextInt(1, 4); i > 0; i--) {
             var from = random.nextInt(text.length());
             var to = Math.min(text.length(), from + random.nextInt(random.nextBoolean() ? 3 : 30));
-            var piece =
+            var chunk =
                     random.nextInt(4) == 0
                             ? text.substring(from, to).repeat(random.nextInt(1, 50))
-                            : PIECES[random.nextInt(PIECES.length)];
-            text.replace(from, to, piece);
+                            : FRAGMENTS[random.nextInt(FRAGMENTS.length)];
+            text.replace(from, to, chunk);
         }
         return text.toString();
     }
 
     @Test
-    void areReadOrRefused() throws Exception {
+    void areReadOrRejected() throws Exception {
         for (var request : REQUESTS.entrySet()) {
             assertThat(read(request.getValue(), request.getKey())).as(request.getValue()).isTrue();
             var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-            var refused = 0;
-            while (System.nanoTime() < end || refused < 100) {
-                refused += read(mutated(request.getValue()), request.getKey()) ? 0 : 1;
+            var rejected = 0;
+            while (System.nanoTime() < end || rejected < 100) {
+                rejected += read(mutated(request.getValue()), request.getKey()) ? 0 : 1;
             }
         }
     }

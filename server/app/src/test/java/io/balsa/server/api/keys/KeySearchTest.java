@@ -36,16 +36,16 @@ class KeySearchTest {
                 "{'prefix':'%s','text':'%s'%s}".formatted(base64(prefix), base64(text), more));
     }
 
-    private static List<String> keys(JsonNode answer) throws Exception {
+    private static List<String> keys(JsonNode reply) throws Exception {
         var keys = new ArrayList<String>();
-        for (var key : answer.get("found").findValues("key")) {
+        for (var key : reply.get("found").findValues("key")) {
             keys.add(new String(key.binaryValue(), UTF_8));
         }
         return keys;
     }
 
     @Test
-    void looksBehindThePrefixAndInValues() throws Exception {
+    void searchesAfterThePrefixAndInValues() throws Exception {
         var server = members.alone();
         http.post(server, "/kv/app%2Fred", "colour");
         http.post(server, "/kv/app%2Fsize", "hundred");
@@ -60,7 +60,7 @@ class KeySearchTest {
     }
 
     @Test
-    void answersInPartsThatGoOnWhereTheLastOneEnded() throws Exception {
+    void paginatesResults() throws Exception {
         var server = members.alone();
         for (var first = 0; first < 500; first += 100) {
             var puts =

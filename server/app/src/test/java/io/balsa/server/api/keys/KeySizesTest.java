@@ -14,7 +14,7 @@ class KeySizesTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void tellsHowMuchIsBelowEachPrefix() throws Exception {
+    void reportsTheSizeOfEachPrefix() throws Exception {
         var server = members.alone();
         http.post(server, "/kv/app%2Fa", "12345");
         http.post(server, "/kv/app%2Fb", "1");
@@ -29,7 +29,7 @@ class KeySizesTest {
     }
 
     @Test
-    void keepsQuietAboutKeysThatTheClientMayNotRead() throws Exception {
+    void requiresReadPermission() throws Exception {
         var server = members.alone();
         http.postJson(server, "/v3/auth/user/add", "{'name':'root','password':'secret'}");
         http.postJson(server, "/v3/auth/user/grant", "{'user':'root','role':'root'}");

@@ -145,7 +145,7 @@ class GroupGrowthTest {
     }
 
     @Test
-    void changesTheGroupThroughAnyMember() throws Exception {
+    void changesMembershipThroughAnyMember() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var other = servers.stream().filter(server -> server != leader).findFirst().orElseThrow();
@@ -165,9 +165,9 @@ class GroupGrowthTest {
         var address = "127.0.0.1:" + FreePorts.one();
         var joined = members.start(members.joining(4, address, servers));
 
-        var answer = http.postJson(other, "/add-learner", "[4,'%s']".formatted(address));
+        var reply = http.postJson(other, "/add-learner", "[4,'%s']".formatted(address));
 
-        assertThat(answer.at("/Ok/membership/nodes/4").isMissingNode()).isFalse();
+        assertThat(reply.at("/Ok/membership/nodes/4").isMissingNode()).isFalse();
         assertThat(joined.state().lastEntry().index()).isPositive();
     }
 }

@@ -30,19 +30,19 @@ class HttpRoutesTest {
     }
 
     @Test
-    void decodesWhatTheBracesStandFor() {
+    void decodesPathVariables() {
         assertThat(ask(HttpMethod.GET, "/kv/a%2Fb+c%20%C3%A4")).isEqualTo("200 a/b+c ä");
         assertThat(ask(HttpMethod.GET, "/kv/")).isEqualTo("200 ");
     }
 
     @Test
-    void answersAnUnknownPathWith404() {
+    void rejectsAnUnknownPathWith404() {
         assertThat(ask(HttpMethod.GET, "/kv")).startsWith("404");
         assertThat(ask(HttpMethod.GET, "/kv/a/b")).startsWith("404");
     }
 
     @Test
-    void answersAKnownPathWith405AndTheMethodsItTakes() {
+    void rejectsAWrongMethodWith405AndListsTheAllowedOnes() {
         var response = routes.handle(request(HttpMethod.PUT, "/kv/a")).toCompletableFuture().join();
 
         assertThat(response.status()).isEqualTo(405);
@@ -61,7 +61,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void refusesATargetThatIsNoPathOrNoUtf8() {
+    void rejectsATargetThatIsNoPathOrNoUtf8() {
         for (var wrong :
                 new String[] {"", "x", "ftp://x/", "/%", "/%zz", "/%ff", "/?a=%C3", "/?a&a"}) {
             assertThatThrownBy(() -> HttpTarget.parse(wrong))

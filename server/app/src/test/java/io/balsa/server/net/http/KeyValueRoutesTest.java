@@ -43,7 +43,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void saysThatItIsThere() throws Exception {
+    void reportsLiveness() throws Exception {
         assertThat(send("GET", "/healthz", "")).isEqualTo("200 ok");
         assertThat(send("HEAD", "/healthz", "")).isEqualTo("200 ");
     }
@@ -126,7 +126,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void showsBytesThatAreNoTextAsBase64() throws Exception {
+    void returnsBinaryValuesAsBase64() throws Exception {
         assertThat(send("POST", "/kv/k", new byte[] {(byte) 0xff})).startsWith("200");
 
         assertThat(send("POST", "/kv/read", "{\"key\":\"k\"}"))
@@ -138,7 +138,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void refusesJsonThatIsNoUtf8() throws Exception {
+    void rejectsJsonWithInvalidUtf8() throws Exception {
         var broken = "{\"key\":\"\u00ff\"}".getBytes(ISO_8859_1);
 
         assertThat(send("POST", "/kv/read", broken))
@@ -165,7 +165,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void refusesWhatIsNoJson() throws Exception {
+    void rejectsInvalidJson() throws Exception {
         assertThat(send("POST", "/kv/write", "{\"key\": \"k\",\n  nonsense}"))
                 .startsWith("400 {\"Err\":\"malformed JSON at line 2, column ");
         assertThat(send("POST", "/kv/read", "")).startsWith("400 {\"Err\":");
@@ -175,7 +175,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void refusesFieldsThatAreMissingOrWrong() throws Exception {
+    void rejectsFieldsThatAreMissingOrWrong() throws Exception {
         assertThat(write("{'value':'1','serial':1}"))
                 .isEqualTo("400 {\"Err\":\"the field \\\"key\\\" is missing: text\"}");
         assertThat(write("{'key':1,'value':'1','serial':1}"))
@@ -191,17 +191,17 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void refusesAnEmptyKey() throws Exception {
-        var refusal = "400 {\"error\":\"key is not provided\"}";
-        assertThat(send("GET", "/kv/", "")).isEqualTo(refusal);
-        assertThat(send("POST", "/kv/", "v")).isEqualTo(refusal);
-        assertThat(send("DELETE", "/kv/", "")).isEqualTo(refusal);
+    void rejectsAnEmptyKey() throws Exception {
+        var rejection = "400 {\"error\":\"key is not provided\"}";
+        assertThat(send("GET", "/kv/", "")).isEqualTo(rejection);
+        assertThat(send("POST", "/kv/", "v")).isEqualTo(rejection);
+        assertThat(send("DELETE", "/kv/", "")).isEqualTo(rejection);
         assertThat(write("{'key':'','value':'1','serial':1}"))
                 .isEqualTo("400 {\"Err\":\"key is not provided\"}");
     }
 
     @Test
-    void refusesWhatIsTooLarge() throws Exception {
+    void rejectsWhatIsTooLarge() throws Exception {
         assertThat(send("POST", "/kv/k", "v".repeat(1000))).startsWith("200");
         assertThat(send("POST", "/kv/k", "v".repeat(1001)))
                 .isEqualTo(
@@ -211,7 +211,7 @@ class KeyValueRoutesTest {
     }
 
     @Test
-    void saysWhatThereIsInsteadOfAnUnknownRoute() throws Exception {
+    void listsTheRoutesForAnUnknownPath() throws Exception {
         assertThat(send("GET", "/nothing", ""))
                 .startsWith("404 {\"error\":\"nothing at /nothing; there is GET /health, ")
                 .contains("DELETE /kv/{key}");
@@ -253,7 +253,7 @@ class KeyValueRoutesTest {
                 .build();
     }
 
-    private static JsonNode json(String answer) throws Exception {
-        return JsonMapper.builder().build().readTree(answer.substring(4));
+    private static JsonNode json(String reply) throws Exception {
+        return JsonMapper.builder().build().readTree(reply.substring(4));
     }
 }

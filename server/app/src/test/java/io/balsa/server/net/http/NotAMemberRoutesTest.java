@@ -25,15 +25,16 @@ class NotAMemberRoutesTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void aMemberOfNoGroupSaysHowItComesIntoOne() throws Exception {
+    void anUninitializedMemberExplainsHowToJoin() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
-        var stranger = members.start(settings);
+        var outsider = members.start(settings);
 
-        refusesWhatNeedsAGroup(stranger, "this member is not part of a cluster yet: bootstrap one");
-        assertRefused(
-                http.get(stranger, "/kv/b?consistency=local"), "is not part of a cluster yet");
-        assertThat(http.post(stranger, "/add-learner", "[2,'localhost:1']"))
+        rejectsRequestsThatNeedACluster(
+                outsider, "this member is not part of a cluster yet: bootstrap one");
+        assertRejected(
+                http.get(outsider, "/kv/b?consistency=local"), "is not part of a cluster yet");
+        assertThat(http.post(outsider, "/add-learner", "[2,'localhost:1']"))
                 .contains("this member is not part of a cluster yet");
     }
 
@@ -54,19 +55,19 @@ class NotAMemberRoutesTest {
         TestMembers.await(() -> removed.state().membershipStatus() == MembershipStatus.REMOVED);
 
         var why = "this member was removed from its cluster: use";
-        refusesWhatNeedsAGroup(removed, why);
+        rejectsRequestsThatNeedACluster(removed, why);
         assertThat(http.get(removed, "/kv/b?consistency=local")).startsWith("404 ");
 
         assertThat(http.get(leader, "/kv/b")).startsWith("404 ");
     }
 
-    private void refusesWhatNeedsAGroup(Server server, String why) {
+    private void rejectsRequestsThatNeedACluster(Server server, String why) {
         assertTimeoutPreemptively(
                 FAR_LESS_THAN_WAITING_EACH_TIME,
                 () -> {
                     for (var round = 0; round < 3; round++) {
-                        assertRefused(http.post(server, "/kv/b", "1"), why);
-                        assertRefused(http.get(server, "/kv/a"), why);
+                        assertRejected(http.post(server, "/kv/b", "1"), why);
+                        assertRejected(http.get(server, "/kv/a"), why);
                     }
                     for (var route : List.of("/write", "/linearizable_read")) {
                         var body =
@@ -79,10 +80,7 @@ class NotAMemberRoutesTest {
                 });
     }
 
-    private static void assertRefused(String answer, String why) {
-        assertThat(answer)
-                .startsWith("503 ")
-                .contains(why)
-                .endsWith("\"may_have_happened\":false}");
+    private static void assertRejected(String reply, String why) {
+        assertThat(reply).startsWith("503 ").contains(why).endsWith("\"may_have_happened\":false}");
     }
 }

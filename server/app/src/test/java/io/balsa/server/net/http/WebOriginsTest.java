@@ -26,7 +26,8 @@ class WebOriginsTest {
         var foreign = post(server, "https://c.example");
         var allowed = post(server, "http://b:81");
         var own = post(server, "http://" + server.clientAddress());
-        var asked = http.send(server, "OPTIONS", "/v3/kv/put", "", "origin", "https://a.example");
+        var requested =
+                http.send(server, "OPTIONS", "/v3/kv/put", "", "origin", "https://a.example");
 
         assertThat(foreign.statusCode()).isEqualTo(403);
         assertThat(foreign.body()).contains("https://c.example", "http.cors_origins");
@@ -34,9 +35,9 @@ class WebOriginsTest {
         assertThat(allowed.headers().firstValue(ALLOW_ORIGIN)).hasValue("http://b:81");
         assertThat(own.statusCode()).isEqualTo(200);
         assertThat(own.headers().firstValue(ALLOW_ORIGIN)).isEmpty();
-        assertThat(asked.statusCode()).isEqualTo(204);
-        assertThat(asked.headers().firstValue(ALLOW_ORIGIN)).hasValue("https://a.example");
-        assertThat(asked.headers().firstValue("access-control-allow-headers"))
+        assertThat(requested.statusCode()).isEqualTo(204);
+        assertThat(requested.headers().firstValue(ALLOW_ORIGIN)).hasValue("https://a.example");
+        assertThat(requested.headers().firstValue("access-control-allow-headers"))
                 .hasValueSatisfying(headers -> assertThat(headers).contains("content-type"));
         assertThat(http.postJson(server, "/v3/kv/range", "{'key':'YQ=='}").at("/kvs/0/version"))
                 .as("the refused page has written nothing")

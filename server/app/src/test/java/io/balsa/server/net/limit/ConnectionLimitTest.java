@@ -52,7 +52,7 @@ class ConnectionLimitTest {
     }
 
     @Test
-    void aClosedConnectionMakesRoom() {
+    void aClosedConnectionFreesItsSlot() {
         for (var i = 0; i < 1_000; i++) {
             var slot = admit("host", "short");
             limit.trust(slot, "short");

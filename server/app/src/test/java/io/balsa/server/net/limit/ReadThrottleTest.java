@@ -48,7 +48,7 @@ class ReadThrottleTest {
     }
 
     @Test
-    void dropsTheBacklogOfAClientThatHangsUpDuringAPause() {
+    void dropsTheBacklogOfAClientThatDisconnectsDuringAPause() {
         var connection = connect("a");
         connection.throttle().penalize(100);
         for (var i = 0; i < 5; i++) {

@@ -21,7 +21,7 @@ class SharedBudgetTest {
     }
 
     @Test
-    void aGreedyOwnerAndAllUntrustedOnesLeaveRoomForALargeRequest() {
+    void aGreedyOwnerAndAllUntrustedOnesLeaveCapacityForALargeRequest() {
         fill("greedy", true);
         for (var network = 0; network < 1_000; network++) {
             fill(network, false);
@@ -31,7 +31,7 @@ class SharedBudgetTest {
     }
 
     @Test
-    void twentyGreedyOwnersLeaveRoomForAnOrdinaryRequest() {
+    void twentyGreedyOwnersLeaveCapacityForAnOrdinaryRequest() {
         for (var owner = 0; owner < 20; owner++) {
             fill(owner, true);
         }

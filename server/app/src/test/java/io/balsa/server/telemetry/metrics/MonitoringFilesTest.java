@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /// The alerts and the dashboard in deploy/monitoring use only metrics that members export.
 class MonitoringFilesTest {
-    private static final Path FOLDER = Path.of("../..", "deploy", "monitoring");
+    private static final Path DIRECTORY = Path.of("../..", "deploy", "monitoring");
 
     private static final Pattern METRIC =
             Pattern.compile("\\b(raft|storage|watch|http|process|tls)_[a-z_]+\\b");
@@ -34,7 +34,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void askForMetricsThatAreThere() throws Exception {
+    void useOnlyExportedMetrics() throws Exception {
         var servers = members.startAll(members.settingsOfThree());
         var leader = TestMembers.leader(servers);
         http.post(leader, "/kv/a", "1");
@@ -46,12 +46,12 @@ class MonitoringFilesTest {
         });
 
         for (var name : Set.of("alerts.yaml", "grafana-dashboard.json")) {
-            var asked = metrics(Files.readString(FOLDER.resolve(name)));
-            assertThat(asked).as(name).hasSizeGreaterThan(5).isSubsetOf(shown);
+            var requested = metrics(Files.readString(DIRECTORY.resolve(name)));
+            assertThat(requested).as(name).hasSizeGreaterThan(5).isSubsetOf(shown);
         }
         assertThat(
                         new ObjectMapper()
-                                .readTree(FOLDER.resolve("grafana-dashboard.json").toFile())
+                                .readTree(DIRECTORY.resolve("grafana-dashboard.json").toFile())
                                 .get("panels"))
                 .isNotEmpty();
     }

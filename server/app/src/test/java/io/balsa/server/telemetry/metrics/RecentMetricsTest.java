@@ -18,7 +18,7 @@ class RecentMetricsTest {
     }
 
     @Test
-    void remembersAnHourAndForgetsWhatWasBefore() {
+    void retainsOneHour() {
         var value = new AtomicLong();
         metrics.value("value", value::incrementAndGet);
         metrics.sample();

@@ -10,7 +10,7 @@ class RevisionTimesTest {
     private final RevisionTimes times = new RevisionTimes();
 
     @Test
-    void knowsBetweenWhichTwoLooksARevisionWasMade() {
+    void boundsARevisionByTwoSamples() {
         times.add(5, 1_000, 1_001);
         times.add(5, 2_000, 2_001);
         times.add(9, 3_000, 3_001);
@@ -21,7 +21,7 @@ class RevisionTimesTest {
     }
 
     @Test
-    void saysThatItDoesNotRememberTheFirstOnes() {
+    void hasNoLowerBoundForTheFirstRevisions() {
         times.add(5, 1_000, 1_001);
 
         assertThat(times.of(5)).isEqualTo(new Span(0, 1_001));

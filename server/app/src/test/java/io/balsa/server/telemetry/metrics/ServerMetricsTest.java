@@ -37,7 +37,7 @@ class ServerMetricsTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void followsWhatASingleMemberDoes() throws Exception {
+    void tracksASingleMember() throws Exception {
         var server = members.alone(Map.of("limits.value_bytes_max", "100"));
         var before = server.state().lastEntry().index();
 
@@ -67,7 +67,7 @@ class ServerMetricsTest {
     }
 
     @Test
-    void followsWhatClientsDoWithTheStore() throws Exception {
+    void countsStoreRequests() throws Exception {
         var server = members.alone(Map.of("limits.value_bytes_max", "100"));
         http.post(server, "/kv/a", "1234");
         http.post(server, "/write", "{'Set':{'key':'b','value':'12'}}");
@@ -121,7 +121,7 @@ class ServerMetricsTest {
 
     /// What the new member lacks is no longer in the log.
     @Test
-    void countsASnapshotThatIsTakenOver() throws Exception {
+    void countsAnInstalledSnapshot() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> {
             each.put("cluster.bootstrap", "false");
@@ -165,7 +165,7 @@ class ServerMetricsTest {
     }
 
     @Test
-    void followsWhatHttpClientsAreAnswered() throws Exception {
+    void countsHttpResponses() throws Exception {
         var server = members.alone();
         http.get(server, "/kv/a");
         http.get(server, "/kv/b");
@@ -274,7 +274,7 @@ class ServerMetricsTest {
     }
 
     @Test
-    void measuresHowLongOtherMembersTakeToAnswer() throws Exception {
+    void measuresPeerRoundTripTime() throws Exception {
         var server = members.three().getFirst();
         var name = "etcd_network_peer_round_trip_time_seconds";
 

@@ -21,7 +21,7 @@ class HealthRoutesTest {
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
 
     @Test
-    void isHealthyButNotReadyBeforeItBelongsToAGroup() throws Exception {
+    void isHealthyButNotReadyBeforeItJoinsACluster() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.put("cluster.bootstrap", "false");
         var server = members.start(settings);
@@ -87,11 +87,11 @@ class HealthRoutesTest {
     }
 
     @Test
-    void isNotHealthyWhenItsFolderCannotBeWritten() throws Exception {
+    void isUnhealthyWhenItsDataDirectoryIsNotWritable() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var server = members.start(settings);
-        var folder = Path.of(settings.get("node.data_dir"));
-        Files.createDirectory(folder.resolve("PROBE"));
+        var directory = Path.of(settings.get("node.data_dir"));
+        Files.createDirectory(directory.resolve("PROBE"));
 
         assertThat(http.get(server, "/health"))
                 .startsWith("503 {\"health\":\"false\",\"reason\":\"cannot write")
@@ -106,14 +106,14 @@ class HealthRoutesTest {
         assumeTrue(Files.exists(full), "there is no /dev/full here");
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         var server = members.start(settings);
-        var folder = Path.of(settings.get("node.data_dir"));
-        Files.createSymbolicLink(folder.resolve("PROBE"), full);
+        var directory = Path.of(settings.get("node.data_dir"));
+        Files.createSymbolicLink(directory.resolve("PROBE"), full);
 
         assertThat(http.get(server, "/health")).startsWith("200 ");
     }
 
     @Test
-    void givesEveryAnswerTheIdOfItsRequest() throws Exception {
+    void addsTheRequestIdToEveryResponse() throws Exception {
         var server = members.alone();
 
         var own = http.send(server, "GET", "/healthz", "", "x-request-id", "mine-7");
@@ -127,7 +127,7 @@ class HealthRoutesTest {
     }
 
     @Test
-    void saysWithOptionsAndHeadWhatARouteTakes() throws Exception {
+    void supportsOptionsAndHead() throws Exception {
         var server = members.alone();
 
         var options = http.send(server, "OPTIONS", "/kv/a", "");

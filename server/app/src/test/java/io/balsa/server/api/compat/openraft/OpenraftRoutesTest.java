@@ -49,7 +49,7 @@ class OpenraftRoutesTest {
     }
 
     @Test
-    void readsWhatIsNotThere() throws Exception {
+    void readsAMissingKey() throws Exception {
         assertThat(http.post(server, "/read", "'foo'")).isEqualTo("200 {\"Ok\":\"\"}");
         assertThat(http.post(server, "/consistent_read", "'foo'")).isEqualTo("200 {\"Ok\":\"\"}");
         assertThat(http.post(server, "/linearizable_read", "'foo'"))
@@ -73,7 +73,7 @@ class OpenraftRoutesTest {
     }
 
     @Test
-    void setsOnlyWhatIsNotThereWhenVersionZeroIsExpected() throws Exception {
+    void setsOnlyAMissingKeyWhenVersionZeroIsExpected() throws Exception {
         assertThat(http.postJson(server, "/write", compareAndSet(7, "1")).at("/Ok/data/value"))
                 .hasToString("null");
         assertThat(
@@ -89,13 +89,13 @@ class OpenraftRoutesTest {
     }
 
     @Test
-    void refusesInPlainTextWhatItCannotRead() throws Exception {
-        var answer = http.send(server, "POST", "/write", "{\"Set\":{\"key\":1}}");
+    void rejectsMalformedRequestsInPlainText() throws Exception {
+        var reply = http.send(server, "POST", "/write", "{\"Set\":{\"key\":1}}");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.headers().firstValue("content-type").orElseThrow())
+        assertThat(reply.statusCode()).isEqualTo(400);
+        assertThat(reply.headers().firstValue("content-type").orElseThrow())
                 .startsWith("text/plain");
-        assertThat(answer.body()).isEqualTo("the field \"key\" must be text");
+        assertThat(reply.body()).isEqualTo("the field \"key\" must be text");
         assertThat(http.post(server, "/write", "{")).startsWith("400 malformed JSON at line 1");
         assertThat(http.post(server, "/read", "foo")).startsWith("400 malformed JSON");
         assertThat(http.post(server, "/read", "{}")).startsWith("400 the body is the key");
@@ -106,7 +106,7 @@ class OpenraftRoutesTest {
     }
 
     @Test
-    void answersWhatTheGroupRefusesWithAnErrOf200() throws Exception {
+    void reportsClusterRejectionsAsErrWithStatus200() throws Exception {
         assertThat(http.post(server, "/read", "'" + "k".repeat(101) + "'"))
                 .isEqualTo(
                         "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: a key has"
