@@ -51,7 +51,7 @@ class ContractTest {
                     ElectionOuterClass.getDescriptor());
 
     @Test
-    void everyFieldThatBothKnowIsTheSame() {
+    void sharedFieldsMatch() {
         var theirs = fields(THEIRS);
         var ours = fields(OURS);
         var both = new TreeSet<>(ours.keySet());
@@ -64,7 +64,7 @@ class ContractTest {
     }
 
     @Test
-    void ofTheMessagesThatBothKnowOursHaveAllFields() {
+    void sharedMessagesLackNoField() {
         var known =
                 OURS.stream().flatMap(ContractTest::messages).map(Descriptor::getFullName).toList();
         var missing = new TreeSet<>(fields(THEIRS).keySet());
@@ -75,7 +75,7 @@ class ContractTest {
     }
 
     @Test
-    void whatOnlyOursHasIsWhatCameLater() {
+    void additionsComeFromLaterEtcdVersions() {
         var newer = new TreeSet<>(fields(OURS).keySet());
         newer.removeAll(fields(THEIRS).keySet());
 
@@ -112,7 +112,7 @@ class ContractTest {
     }
 
     @Test
-    void everyConstantThatBothKnowIsTheSame() {
+    void sharedConstantsMatch() {
         var ours = constants(OURS);
         ours.remove("etcdserverpb.AlarmType.CORRUPT");
         ours.keySet().removeIf(name -> name.startsWith("etcdserverpb.DowngradeRequest."));
@@ -122,7 +122,7 @@ class ContractTest {
     }
 
     @Test
-    void everyMethodThatBothKnowIsTheSame() {
+    void sharedMethodsMatch() {
         var theirs = methods(THEIRS);
         var ours = methods(OURS);
         ours.remove("etcdserverpb.KV.RangeStream"); // etcd 3.7
