@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.List;
 
 /// Grows a cluster from one member to three through the compatibility routes.
-class GroupGrowthTest {
+class ClusterGrowthTest {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @RegisterExtension final TestHttpClient http = new TestHttpClient();

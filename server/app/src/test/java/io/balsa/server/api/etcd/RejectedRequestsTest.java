@@ -35,7 +35,7 @@ import java.util.List;
 
 /// Invalid requests are rejected before they reach the log, including those that only the store's
 /// state makes invalid.
-class RefusedRequestsTest {
+class RejectedRequestsTest {
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
     private static final RequestOp PUT_OPERATION =
             RequestOp.newBuilder().setRequestPut(PUT).build();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Compares the translation table with the texts in the console's code.
-class ConsoleWordsTest {
+class ConsoleTranslationsTest {
     private static final Path DIRECTORY = Path.of("src/main/resources/io/balsa/server/console");
     private static final String TEXT = "'((?:[^'\\\\\\n]|\\\\.)*)'";
 
