@@ -31,7 +31,7 @@ class AdminTest {
 
     /// The client asks the last member first, which leads here only after a transfer.
     @Test
-    void growsAndShrinksAGroupThroughTheMemberThatDoesNotLead() throws Exception {
+    void growsAndShrinksAClusterThroughAFollower() throws Exception {
         var servers = cluster.threeUnbootstrapped();
         var first = LiveCluster.endpointOf(servers.getFirst());
         var admin = cluster.client(servers.reversed()).admin();
@@ -80,7 +80,7 @@ class AdminTest {
 
     /// It accepts the change and then does not answer, like a process that was stopped.
     @Test
-    void turnsToTheNextLeaderWhenOneHangs() throws Exception {
+    void failsOverWhenTheLeaderHangs() throws Exception {
         try (var hanging = new HangingLeader()) {
             var options =
                     ClientOptions.of(hanging.endpoint())
@@ -117,7 +117,7 @@ class AdminTest {
     }
 
     @Test
-    void foundsAGroupOnlyOnce() throws Exception {
+    void bootstrapsAClusterOnlyOnce() throws Exception {
         var server = cluster.alone();
         var admin = cluster.client(List.of(server)).admin();
 
@@ -131,7 +131,7 @@ class AdminTest {
     }
 
     @Test
-    void saysAtOnceThatAMemberIsDown() throws Exception {
+    void failsImmediatelyWhenAMemberIsDown() throws Exception {
         var server = cluster.alone();
         var endpoint = LiveCluster.endpointOf(server);
         var admin = cluster.client(List.of(server)).admin().withTimeout(Duration.ofHours(1));
@@ -146,7 +146,7 @@ class AdminTest {
 
     /// gRPC alone would wait longer after each failure, in the end for minutes.
     @Test
-    void connectsAgainWheneverTheStateOfALostMemberIsAskedFor() throws Exception {
+    void reconnectsOnEveryStatusRequestToALostMember() throws Exception {
         try (var port = new ClosingPort()) {
             var options = ClientOptions.of(port.endpoint());
             var lost = Endpoint.parse(port.endpoint());

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 
 class ClientOptionsTest {
     @Test
-    void sayWhatMakesNoSense() {
+    void rejectInvalidValues() {
         assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: expected 1 to 64");
         assertThatThrownBy(() -> ClientOptions.of("h:1").withTimeout(Duration.ZERO))
                 .hasMessageContaining("must be positive");
@@ -29,7 +29,7 @@ class ClientOptionsTest {
     }
 
     @Test
-    void waitLongerFromRoundToRoundUpToAMaximum() {
+    void backOffExponentiallyUpToAMaximum() {
         var backoff = new RetryBackoff(Duration.ofNanos(100), Duration.ofNanos(1_000));
         var random = new SplittableRandom(1);
         for (var i = 0; i < 1_000; i++) {
@@ -41,7 +41,7 @@ class ClientOptionsTest {
     }
 
     @Test
-    void endARangeBehindAllKeysWithItsPrefix() {
+    void computeTheRangeEndOfAPrefix() {
         assertThat(KeyRange.startingWith(copyFromUtf8("ab")).end()).isEqualTo(copyFromUtf8("ac"));
         assertThat(KeyRange.startingWith(bytes(1, 0xff)).end()).isEqualTo(bytes(2));
         assertThat(KeyRange.startingWith(bytes(0xff)).end()).isEqualTo(bytes(0));

@@ -30,7 +30,7 @@ class ClosedWorldTest {
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
-    void theMetadataHasAllThatTheLibrariesFindByName(@TempDir Path directory) throws Exception {
+    void theMetadataCoversAllReflectionInTheLibraries(@TempDir Path directory) throws Exception {
         var authority = TestAuthority.named("ours");
         authority.write(directory.resolve("ca.pem"));
         var own = authority.issue("server").write(directory, "server");

@@ -10,20 +10,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndpointTest {
     @ParameterizedTest
     @ValueSource(strings = {"localhost:2379", "10.0.0.1:1", "[::1]:2379"})
-    void readsWhatItPrints(String text) {
+    void parsesItsOwnOutput(String text) {
         assertThat(Endpoint.parse(text)).hasToString(text);
         assertThat(Endpoint.parse("http://" + text)).hasToString(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "h", ":1", "h:", "h:0", "h:65536", "h:x", "::1:2379"})
-    void saysWhatAnEndpointLooksLike(String text) {
+    void rejectsAnInvalidEndpoint(String text) {
         assertThatThrownBy(() -> Endpoint.parse(text))
                 .hasMessage("'%s' is not an endpoint such as 127.0.0.1:2379".formatted(text));
     }
 
     @Test
-    void saysThatThereIsNoTls() {
+    void rejectsTheHttpsScheme() {
         assertThatThrownBy(() -> Endpoint.parse("https://h:1"))
                 .hasMessageContaining("omit https://");
     }

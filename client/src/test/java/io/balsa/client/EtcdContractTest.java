@@ -45,7 +45,7 @@ class EtcdContractTest {
 
     /// etcd would apply it twice. `ExactlyOnceTest` shows what happens with Balsa.
     @Test
-    void doesNotRepeatAWriteWhoseAnswerFromEtcdWasLost() throws Exception {
+    void doesNotRetryAWriteWhoseResponseFromEtcdWasLost() throws Exception {
         var etcd = ServerKind.ETCD.start(cluster);
         var lossy = cluster.keep(new FaultProxy());
         lossy.forwardTo(Endpoint.parse(etcd).port());
@@ -102,7 +102,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void decidesInTransactions(ServerKind kind) throws Exception {
+    void executesTransactions(ServerKind kind) throws Exception {
         var keys = client(kind).keys();
         var change =
                 Transaction.when(Condition.absent("a"))
@@ -145,7 +145,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void saysWhatIsWrong(ServerKind kind) throws Exception {
+    void reportsFailureReasons(ServerKind kind) throws Exception {
         var client = client(kind);
         var keys = client.keys();
         var revision = keys.put("a", "1").origin().revision();
@@ -191,7 +191,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void showsChangesToThoseWhoAskForThem(ServerKind kind) throws Exception {
+    void publishesChangesWithBackpressure(ServerKind kind) throws Exception {
         var client = client(kind);
         var revision = client.keys().put("a", "1").origin().revision();
         client.keys().put("a", "2");
@@ -214,7 +214,7 @@ class EtcdContractTest {
     /// etcd sends a watch that is behind 1,000 revisions at a time, under its latest revision.
     @ParameterizedTest
     @EnumSource
-    void claimsNoRevisionWhoseChangesAreStillToCome(ServerKind kind) throws Exception {
+    void reportsNoRevisionAheadOfItsChanges(ServerKind kind) throws Exception {
         var keys = client(kind).asyncKeys();
         for (var round = 0; round < 11; round++) {
             var puts = Stream.generate(() -> keys.put("a", "")).limit(100).toList();
@@ -259,7 +259,7 @@ class EtcdContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void handsLocksOn(ServerKind kind) throws Exception {
+    void passesALockToTheNextWaiter(ServerKind kind) throws Exception {
         var client = client(kind);
         var lock = client.recipes().withTtl(TTL).lock("a");
         var first = lock.acquireAsync().get(60, TimeUnit.SECONDS);

@@ -36,7 +36,7 @@ class ExactlyOnceTest {
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     @Test
-    void appliesAWriteOnceWhoseAnswerWasLost() throws Exception {
+    void appliesAWriteOnceIfItsResponseWasLost() throws Exception {
         var servers = cluster.three();
         var lossy = cluster.keep(new FaultProxy());
         lossy.forwardTo(LiveCluster.endpointOf(servers.get(0)).port());
@@ -63,7 +63,7 @@ class ExactlyOnceTest {
     }
 
     @Test
-    void appliesEveryWriteOnceWhileTheLeaderGoes() throws Exception {
+    void appliesEveryWriteOnceAcrossALeaderFailure() throws Exception {
         var servers = cluster.three();
         var leader = LiveCluster.leader(servers);
         var rest = LiveCluster.without(leader, servers);
@@ -103,7 +103,7 @@ class ExactlyOnceTest {
     }
 
     @Test
-    void leavesNoEntryInTheLogForAWriteThatIsRefused() throws Exception {
+    void logsNoEntryForARejectedWrite() throws Exception {
         var server = cluster.alone();
         var keys = cluster.client(List.of(server)).keys();
         keys.put("k", "1");
@@ -118,17 +118,17 @@ class ExactlyOnceTest {
 
     /// Another client's answers fill the room that the store has for all of them.
     @Test
-    void beginsANewSessionWhenTheStoreHasForgottenItsOwn() throws Exception {
+    void opensANewSessionAfterAnEviction() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         client.keys().put("k", "1");
-        forgetAllOthers(client);
+        evictOtherSessions(client);
 
         client.keys().put("k", "2");
 
         assertThat(version(client)).isEqualTo(2);
     }
 
-    private static void forgetAllOthers(BalsaClient client) throws Exception {
+    private static void evictOtherSessions(BalsaClient client) throws Exception {
         var put =
                 Put.newBuilder()
                         .setKey(copyFromUtf8("large"))

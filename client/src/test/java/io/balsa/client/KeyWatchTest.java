@@ -34,7 +34,7 @@ class KeyWatchTest {
     }
 
     @Test
-    void showsEachChangeOnceWhereverItHasToGo() throws Exception {
+    void deliversEachChangeOnceAcrossAFailover() throws Exception {
         var servers = cluster.three();
         var client = cluster.client(servers);
         var first = client.keys().put("k", "1").origin().revision();
@@ -50,7 +50,7 @@ class KeyWatchTest {
     }
 
     @Test
-    void logsInAgainWhenItsTokenHasEnded() throws Exception {
+    void logsInAgainWhenItsTokenIsInvalidated() throws Exception {
         var server = cluster.alone();
         var root = new ClientOptions.Login("root", "secret");
         var users = cluster.client(List.of(server)).asyncUsers();
@@ -117,7 +117,7 @@ class KeyWatchTest {
     }
 
     @Test
-    void saysWhatIsCompactedAndWhatMakesNoSense() throws Exception {
+    void failsOnACompactedRevisionOrAnEmptyRange() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         var last = 0L;
         for (var i = 0; i < 3; i++) {
@@ -134,7 +134,7 @@ class KeyWatchTest {
     }
 
     @Test
-    void givesUpWhenNobodyIsFoundInTime() throws Exception {
+    void givesUpWhenNoMemberIsReachable() throws Exception {
         var options =
                 ClientOptions.of("127.0.0.1:" + FreePorts.one())
                         .withTimeout(Duration.ofMillis(300));

@@ -51,7 +51,7 @@ class KeysTest {
     }
 
     @Test
-    void asksTheMembersInTurnForReadsOfFollowers() throws Exception {
+    void spreadsFollowerReadsRoundRobin() throws Exception {
         var servers = cluster.three();
         var options =
                 ClientOptions.of(LiveCluster.endpoints(servers).split(","))
@@ -88,7 +88,7 @@ class KeysTest {
     }
 
     @Test
-    void writesOnlyWhatIsAsExpected() throws Exception {
+    void writesOnlyIfTheConditionHolds() throws Exception {
         var keys = cluster.client(List.of(cluster.alone())).keys();
 
         assertThat(keys.putIfAbsent("k", "1")).isTrue();
@@ -130,7 +130,7 @@ class KeysTest {
     }
 
     @Test
-    void saysWhatIsWrongWithARequest() throws Exception {
+    void rejectsAnInvalidRequest() throws Exception {
         var keys = cluster.client(List.of(cluster.alone())).keys();
 
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("", "v"));

@@ -56,7 +56,7 @@ class LeasesTest {
     }
 
     @Test
-    void keysKeepTheirLeaseOnlyIfThatIsAskedFor() throws Exception {
+    void keysKeepTheirLeaseOnlyOnRequest() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         var keys = client.keys();
         var id = client.leases().grant(LONG).id();
@@ -109,7 +109,7 @@ class LeasesTest {
 
     /// One is cut off, the next one hangs. Only the last one answers.
     @Test
-    void aKeptLeaseFindsTheMemberThatAnswers() throws Exception {
+    void aKeptLeaseFailsOverToAResponsiveMember() throws Exception {
         var server = cluster.alone();
         var proxies = List.of(proxy(server), proxy(server), proxy(server));
         var endpoints =
@@ -165,7 +165,7 @@ class LeasesTest {
     }
 
     @Test
-    void theHolderHearsThatTheLeaseWasRevoked() throws Exception {
+    void theHolderIsNotifiedOfARevocation() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         var lease = client.leases().keepAlive(SHORT, states::add);
         client.leases().revoke(lease.id());
@@ -175,7 +175,7 @@ class LeasesTest {
     }
 
     @Test
-    void aLeaseThatNobodyWaitedForIsNotKept() throws Exception {
+    void aLeaseIsNotKeptAliveAfterAnInterrupt() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         Thread.currentThread().interrupt();
         assertThat(reason(() -> client.leases().keepAlive(SHORT))).isEqualTo(FailureReason.CLOSED);

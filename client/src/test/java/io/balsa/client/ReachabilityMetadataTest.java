@@ -43,7 +43,7 @@ class ReachabilityMetadataTest {
     }
 
     @Test
-    void onlyVirtualThreadsAreFoundByName() throws Exception {
+    void usesReflectionOnlyForVirtualThreads() throws Exception {
         var found = new ArrayList<String>();
         for (var module : List.of(BalsaClient.class, Credentials.class, PutRequest.class)) {
             for (var type : Bytecode.moduleOf(module)) {

@@ -51,7 +51,7 @@ class RetryTest {
     }
 
     @Test
-    void sendsAWriteAgainWithItsNumberUntilItIsAnswered() throws Exception {
+    void retriesAWriteWithTheSameSerialUntilItSucceeds() throws Exception {
         var member = cluster.keep(new ScriptedMember());
         member.responds()
                 .fails(Status.UNAVAILABLE)
@@ -71,7 +71,7 @@ class RetryTest {
     }
 
     @Test
-    void goesToTheNextMemberWhenOneKeepsSilent() throws Exception {
+    void failsOverWhenAMemberHangs() throws Exception {
         var silent = cluster.keep(new ScriptedMember()).hangs();
         var other = cluster.keep(new ScriptedMember());
         var options =
@@ -88,7 +88,7 @@ class RetryTest {
     }
 
     @Test
-    void doesNotRepeatWhatMakesNoSense() throws Exception {
+    void doesNotRetryAnInvalidRequest() throws Exception {
         var member = cluster.keep(new ScriptedMember());
         member.responds().fails(Status.INVALID_ARGUMENT, reason("INVALID"), false);
         var keys = cluster.client(withLongTimeouts(member)).keys();
@@ -101,7 +101,7 @@ class RetryTest {
     }
 
     @Test
-    void saysThatAWriteMayHaveHappenedWhenItsSessionIsLostAfterATryInDoubt() throws Exception {
+    void reportsAnUnknownOutcomeIfTheSessionIsLostAfterAnIndeterminateAttempt() throws Exception {
         var member = cluster.keep(new ScriptedMember());
         member.responds()
                 .fails(Status.UNAVAILABLE)
@@ -118,7 +118,7 @@ class RetryTest {
     }
 
     @Test
-    void saysThatAWriteMayHaveHappenedWhenItsTimeIsUp() throws Exception {
+    void reportsAnUnknownOutcomeWhenAWriteTimesOut() throws Exception {
         var member = cluster.keep(new ScriptedMember()).responds().responds().hangs();
         var keys = cluster.client(withLongTimeouts(member)).keys();
         keys.put("k", "0"); // It is connected, and has a session.
@@ -132,7 +132,7 @@ class RetryTest {
 
     /// The last try has little time left, so its own failure rarely tells the cause.
     @Test
-    void saysWhatTheLastTryMetThatWasNotCutShort() throws Exception {
+    void reportsTheErrorOfTheLastFullAttempt() throws Exception {
         var away = Status.UNAVAILABLE.withDescription("on holiday");
         var member = cluster.keep(new ScriptedMember()).responds().responds().fails(away).hangs();
         var keys = cluster.client(withLongTimeouts(member)).keys();
@@ -147,7 +147,7 @@ class RetryTest {
     }
 
     @Test
-    void knowsThatNothingHappenedWhereNobodyListens() throws Exception {
+    void knowsThatNothingWasAppliedIfTheConnectionFails() throws Exception {
         String endpoint;
         try (var member = new ScriptedMember()) {
             endpoint = member.endpoint();
@@ -163,7 +163,7 @@ class RetryTest {
     }
 
     @Test
-    void refusesWhatIsOverItsLimits() throws Exception {
+    void rejectsCallsOverItsLimit() throws Exception {
         var member = cluster.keep(new ScriptedMember()).hangs();
         var limits = new ClientLimits(1, 1, 1 << 20);
         var keys = cluster.client(withLongTimeouts(member).withLimits(limits)).asyncKeys();
@@ -178,7 +178,7 @@ class RetryTest {
     }
 
     @Test
-    void refusesWritesThatTheStoreWouldForget() throws Exception {
+    void rejectsWritesBeyondTheSessionWindow() throws Exception {
         var member = cluster.keep(new ScriptedMember()).responds();
         var keys = cluster.client(withLongTimeouts(member)).asyncKeys();
         var waiting = new ArrayList<CompletableFuture<?>>();
@@ -197,7 +197,7 @@ class RetryTest {
     }
 
     @Test
-    void failsWhatIsUnderWayWhenItIsClosed() throws Exception {
+    void failsCallsInFlightWhenItIsClosed() throws Exception {
         var member = cluster.keep(new ScriptedMember()).hangs();
         var client = BalsaClient.of(member.endpoint());
         var waiting = client.asyncKeys().get(KEY);

@@ -46,7 +46,7 @@ class SecuredTest {
     }
 
     @Test
-    void showsItsCertificate() throws Exception {
+    void presentsItsCertificate() throws Exception {
         var server = server("tls.client_cert_auth", "true");
         var issued = authority.issue("client").write(directory, "client");
         var own = new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
@@ -73,7 +73,7 @@ class SecuredTest {
     }
 
     @Test
-    void sendsTheTokenToThoseWhoWantIt() throws Exception {
+    void sendsTheAdminTokenWithAdminCalls() throws Exception {
         var server = server("admin.token_file", directory.resolve("token").toString());
         var options = options(server, null);
         var member = options.endpoints().getFirst();

@@ -30,7 +30,7 @@ class ThreadsAndClocksTest {
     private static final Pattern BEGINS_A_CALL =
             Pattern.compile("CallContext\\.call\\(|Election\\.campaignAsync\\(");
 
-    private static final Pattern TIME_OF_DAY =
+    private static final Pattern WALL_CLOCK =
             Pattern.compile("currentTimeMillis|^java/time/(Clock|\\w+\\.now)|^java/util/Date");
 
     /// From Java 21 to 23, that would pin a virtual thread to its carrier.
@@ -66,9 +66,9 @@ class ThreadsAndClocksTest {
 
     /// So it means nothing to a lock when somebody sets the clock, ahead or back.
     @Test
-    void nothingReadsTheTimeOfDay() throws Exception {
+    void nothingReadsTheWallClock() throws Exception {
         assertThat(Bytecode.moduleOf(BalsaClient.class).stream().flatMap(Bytecode::uses))
                 .contains("java/lang/System.nanoTime()J")
-                .noneMatch(TIME_OF_DAY.asPredicate());
+                .noneMatch(WALL_CLOCK.asPredicate());
     }
 }

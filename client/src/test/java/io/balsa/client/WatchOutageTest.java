@@ -50,7 +50,7 @@ class WatchOutageTest {
     }
 
     @Test
-    void goesOnAfterTenMinutesWithoutAnyMember() {
+    void resumesAfterATenMinuteOutage() {
         var watch = watchFirstWrite();
 
         machine.skipsWaits = true;
@@ -71,7 +71,7 @@ class WatchOutageTest {
     }
 
     @Test
-    void goesOnAfterANightOfSleep() {
+    void resumesAfterALongSuspend() {
         var watch = watchFirstWrite();
 
         sleepDuring(() -> writer.put("k", "2"));
@@ -82,7 +82,7 @@ class WatchOutageTest {
     }
 
     @Test
-    void aCacheBeginsAgainIfTheNightIsCompacted() {
+    void aCacheReloadsAfterACompactionDuringASuspend() {
         writer.put("k/old", "");
         var cache = cluster.keep(client.recipes().cache("k/"));
 

@@ -131,7 +131,7 @@ public final class ExactlyOnceWriter {
         var request =
                 ExecuteRequest.newBuilder()
                         .setOpenSession(OpenSession.getDefaultInstance())
-                        .setOnce(once)
+                        .setIdempotencyKey(once)
                         .build();
         var time = Duration.ofNanos((long) (options.timeout().toNanos() * OPENING_SHARE));
         return callContext

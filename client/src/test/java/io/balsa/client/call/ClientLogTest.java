@@ -31,7 +31,7 @@ class ClientLogTest {
     }
 
     @Test
-    void ordinaryRetriesAreOneDetailASecond() {
+    void ordinaryRetriesLogOneDebugLinePerSecond() {
         failFor(9, FailureReason.NO_LEADER);
         log.onSuccess(MEMBER);
         failFor(9, FailureReason.UNREACHABLE);
@@ -43,7 +43,7 @@ class ClientLogTest {
     }
 
     @Test
-    void anOutageIsOneWarningAMinuteAndALineAtItsEnd() {
+    void anOutageLogsOneWarningPerMinuteAndItsRecovery() {
         failFor(120, FailureReason.UNREACHABLE);
         log.onSuccess(MEMBER);
         log.onSuccess(MEMBER);

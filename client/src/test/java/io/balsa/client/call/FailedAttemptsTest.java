@@ -15,7 +15,7 @@ class FailedAttemptsTest {
     private final FailedAttempts failedAttempts = new FailedAttempts(2);
 
     @Test
-    void aMemberThatKnowsNoLeaderTellsMoreThanOneThatIsDown() {
+    void noLeaderIsMoreInformativeThanUnreachable() {
         assertThat(failedAttempts.mostInformative()).isNull();
         failedAttempts.add(ONE, failure(FailureReason.NO_LEADER));
         failedAttempts.add(TWO, failure(FailureReason.UNREACHABLE));
@@ -30,7 +30,7 @@ class FailedAttemptsTest {
     }
 
     @Test
-    void areFinalOnceEveryMemberBelongsToNoGroup() {
+    void areFinalOnceNoEndpointBelongsToACluster() {
         failedAttempts.add(ONE, failure(FailureReason.NOT_A_MEMBER));
         assertThat(failedAttempts.areFinal()).isFalse();
         failedAttempts.add(TWO, failure(FailureReason.UNREACHABLE));

@@ -19,7 +19,7 @@ class GrpcFailuresTest {
 
     /// gRPC says `UNKNOWN` of a connection that ends just as a call begins.
     @Test
-    void aConnectionThatWasClosedIsAMemberThatCannotBeReached() {
+    void aClosedConnectionMeansUnreachable() {
         var closed =
                 Status.UNKNOWN
                         .withDescription("channel closed")
@@ -46,7 +46,7 @@ class GrpcFailuresTest {
     }
 
     @Test
-    void aPortThatAnswersNothingInTheClearMayWantTls() {
+    void aPortWithoutPlaintextHttp2MayRequireTls() {
         var words = "First received frame was not SETTINGS. Hex dump for first 5 bytes: 485454502f";
         var odd =
                 Status.UNAVAILABLE
@@ -58,7 +58,7 @@ class GrpcFailuresTest {
     }
 
     @Test
-    void aConnectionThatNeverWasChangedNothing() {
+    void aFailureToConnectChangedNothing() {
         var refused = Status.UNAVAILABLE.withCause(new ConnectException("refused"));
 
         var failure = GrpcFailures.of(refused.asRuntimeException(), MEMBER, true);
@@ -69,7 +69,7 @@ class GrpcFailuresTest {
 
     /// gRPC judges that by itself, in words that name no setting.
     @Test
-    void anAnswerThatIsTooLargeIsToldWithItsLimit() {
+    void anOversizedResponseNamesTheLimit() {
         var refused =
                 Status.RESOURCE_EXHAUSTED
                         .withDescription("gRPC message exceeds maximum size 10: 11")
@@ -96,7 +96,7 @@ class GrpcFailuresTest {
 
     /// The port refuses it before anybody could say more.
     @Test
-    void aMemberWithoutRoomForARequestIsOverloaded() {
+    void aMemberAtCapacityIsOverloaded() {
         var refused =
                 Status.RESOURCE_EXHAUSTED
                         .withDescription("requests under way take up all that they may")
@@ -109,7 +109,7 @@ class GrpcFailuresTest {
     }
 
     @Test
-    void whatNobodyKnowsIsABug() {
+    void anUnknownStatusIsAnInternalError() {
         var failure = GrpcFailures.of(Status.UNKNOWN.asRuntimeException(), MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.INTERNAL);

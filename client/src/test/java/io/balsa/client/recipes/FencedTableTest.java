@@ -23,7 +23,7 @@ class FencedTableTest {
     }
 
     @Test
-    void letsInNobodyWhoIsLate() throws Exception {
+    void rejectsAStaleToken() throws Exception {
         try (var connection = open()) {
             table.check(connection, "orders", 5);
             table.check(connection, "orders", 5);
@@ -40,7 +40,7 @@ class FencedTableTest {
     }
 
     @Test
-    void wantsToBePartOfATransaction() throws Exception {
+    void requiresATransaction() throws Exception {
         try (var connection = open()) {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> table.check(connection, "orders", 5))

@@ -37,7 +37,7 @@ class InstanceFormatTest {
 
     /// As `endpoints.Manager` writes it.
     @Test
-    void readsWhatEtcdsClientForGoWrites() {
+    void readsTheFormatOfEtcdsGoClient() {
         assertThat(read("{\"Op\":0,\"Addr\":\"10.0.0.9:25\",\"Metadata\":null}"))
                 .isEqualTo(instance("10.0.0.9:25", Map.of()));
         assertThat(
@@ -51,12 +51,12 @@ class InstanceFormatTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "{", "[::1]:80", "{\"Addr\"", "{\"Addr\":{}}", "{} x", "\"a\"", "null"})
-    void takesEverythingElseForAnAddress(String value) {
+    void treatsAnythingElseAsAnAddress(String value) {
         assertThat(read(value)).isEqualTo(instance(value, Map.of()));
     }
 
     @Test
-    void takesWhatIsNestedTooDeepForAnAddress() {
+    void treatsTooDeeplyNestedJsonAsAnAddress() {
         var deep = "[".repeat(100_000);
 
         assertThat(read(deep).address()).isEqualTo(deep);

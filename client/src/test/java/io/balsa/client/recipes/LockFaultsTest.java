@@ -56,7 +56,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void aHolderWhoIsCutOffKnowsThatBeforeTheNextOneHasTheLock() throws Exception {
+    void aDisconnectedHolderSeesTheLossBeforeTheNextOneHasTheLock() throws Exception {
         var server = cluster.alone();
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
@@ -78,7 +78,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void aReleaseThatNobodyHearsDelaysTheNextOneForTheTtlAtMost() throws Exception {
+    void aLostReleaseDelaysTheNextHolderByAtMostTheTtl() throws Exception {
         var server = cluster.alone();
         var proxy = proxy(server);
         var cutOff =
@@ -96,7 +96,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void whoIsInterruptedWhileHeWaitsLeavesNothingBehind() throws Exception {
+    void anInterruptedWaiterLeavesNoKeyBehind() throws Exception {
         var client = client(TestCluster.endpoint(cluster.alone()));
         var lock = client.recipes().withTtl(LONG).lock("a");
         var first = get(lock.acquireAsync());
@@ -121,7 +121,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void aHolderWhoseLeaseWasEndedByOthersDoesNotReleaseTheNextOne() throws Exception {
+    void aHolderWithARevokedLeaseDoesNotReleaseItsSuccessor() throws Exception {
         var client = client(TestCluster.endpoint(cluster.alone()));
         var lock = client.recipes().withTtl(SHORT).lock("a");
         var first = get(lock.acquireAsync());
@@ -137,7 +137,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void theQueueSurvivesTheMembersOneAfterTheOther() throws Exception {
+    void theQueueSurvivesAMemberFailure() throws Exception {
         var servers = cluster.three();
         var endpoints = TestCluster.endpoints(servers).split(",");
         var holder = client(endpoints);

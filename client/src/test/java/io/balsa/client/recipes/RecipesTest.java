@@ -65,7 +65,7 @@ class RecipesTest {
     }
 
     @Test
-    void aThreadGetsItsLockAgain() throws Exception {
+    void aLockIsReentrant() throws Exception {
         var lock = client().recipes().withTtl(LONG).lock("a");
         var outer = lock.acquire();
         try (var inner = lock.acquire()) {
@@ -80,7 +80,7 @@ class RecipesTest {
     }
 
     @Test
-    void whoWaitsWithoutAThreadGivesUpInTime() throws Exception {
+    void anAsynchronousAcquireTimesOut() throws Exception {
         var client = client();
         var lock = client.recipes().withTtl(LONG).lock("a");
         var held = get(lock.tryAcquireAsync(Duration.ZERO)).orElseThrow();
@@ -93,7 +93,7 @@ class RecipesTest {
     }
 
     @Test
-    void readersShareALockAndAWriterIsAlone() throws Exception {
+    void readersShareALockAndAWriterIsExclusive() throws Exception {
         var client = client();
         var recipes = client.recipes().withTtl(LONG);
         var one = get(recipes.readLock("a").acquireAsync());
@@ -148,7 +148,7 @@ class RecipesTest {
     }
 
     @Test
-    void aSemaphoreHasSoManyPermits() throws Exception {
+    void aSemaphoreLimitsItsHolders() throws Exception {
         var semaphore = client().recipes().withTtl(LONG).semaphore("a", 2);
         var one = semaphore.acquire();
         var two = semaphore.acquire();
@@ -163,7 +163,7 @@ class RecipesTest {
     }
 
     @Test
-    void aBarrierIsThereUntilItIsLifted() throws Exception {
+    void aBarrierBlocksUntilItIsReleased() throws Exception {
         var barrier = client().recipes().barrier("a");
         assertThat(barrier.await(TestCluster.TIMEOUT)).isTrue();
         barrier.set();
@@ -175,7 +175,7 @@ class RecipesTest {
     }
 
     @Test
-    void aBarrierLetsThroughWhoWaitedThoughTheLiftIsCompacted() throws Exception {
+    void aBarrierUnblocksWaitersEvenIfTheReleaseIsCompacted() throws Exception {
         var endpoint = kind.start(cluster);
         var owner = client(endpoint);
         var barrier = owner.recipes().barrier("a");
@@ -197,7 +197,7 @@ class RecipesTest {
     }
 
     @Test
-    void aCounterCountsEachOfThem() throws Exception {
+    void aCounterLosesNoConcurrentUpdate() throws Exception {
         var counter = client().recipes().counter("a");
         var all = new ArrayList<CompletableFuture<Void>>();
         for (var i = 0; i < 4; i++) {
@@ -255,7 +255,7 @@ class RecipesTest {
     }
 
     @Test
-    void aConfigurationChangesAsAWholeAndOnlyToWhatMakesSense() throws Exception {
+    void aConfigurationChangesAtomicallyAndOnlyToValidValues() throws Exception {
         var client = client();
         var keys = client.keys();
         var web = cluster.keep(client.recipes().configuration("config/web/", Web::of));
@@ -313,7 +313,7 @@ class RecipesTest {
     }
 
     @Test
-    void aNewListenerOfACacheHearsTheLatestStateLast() throws Exception {
+    void aNewCacheListenerSeesTheLatestStateLast() throws Exception {
         var client = client();
         var cache = cluster.keep(client.recipes().cache("a/"));
         var sizes = new CopyOnWriteArrayList<Integer>();
@@ -331,7 +331,7 @@ class RecipesTest {
     }
 
     @Test
-    void aFileKnowsWhoIsLate(@TempDir Path directory) throws Exception {
+    void aFencedFileRejectsAStaleToken(@TempDir Path directory) throws Exception {
         var recipes = client().recipes();
         var file = new FencedFile(directory.resolve("report"));
         var first = recipes.lock("a").acquire();
@@ -348,7 +348,7 @@ class RecipesTest {
     }
 
     @Test
-    void showsWhoLeads() throws Exception {
+    void observesTheLeader() throws Exception {
         var election = client().recipes().withTtl(LONG).election("e");
         var seen = new LinkedBlockingQueue<String>();
         cluster.keep(

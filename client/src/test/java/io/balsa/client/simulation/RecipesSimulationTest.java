@@ -50,13 +50,13 @@ class RecipesSimulationTest {
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("seeds")
-    void nobodyHoldsWhatOthersHoldAndNobodyWaitsForEver(long seed) throws IOException {
+    void recipesAreSafeAndLive(long seed) throws IOException {
         met.add(Seeds.verify(seed, with(PlantedBug.NONE), TRACES));
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void meetsAllThatItIsFor() {
+    void coversAllRequiredSituations() {
         assumeTrue(met.of("seeds") >= SEEDS, "fewer seeds than in a build");
 
         assertThat(SimulatedRecipes.required().filter(what -> met.of(what) < TIMES_MIN))
@@ -66,7 +66,7 @@ class RecipesSimulationTest {
 
     /// Otherwise a failed seed could not be looked into.
     @Test
-    void repeatsARun() {
+    void isDeterministic() {
         var first = Simulation.run(3, with(PlantedBug.NONE));
         var second = Simulation.run(3, with(PlantedBug.NONE));
 
@@ -83,7 +83,7 @@ class RecipesSimulationTest {
         "COMPACTION_IS_HIDDEN, CachesAreExact, 4",
         "PROGRESS_IS_HIDDEN, NobodyWaitsForEver, 24"
     })
-    void findsAPlantedMistake(PlantedBug bug, String property, int firstSeed) {
+    void findsAPlantedBug(PlantedBug bug, String property, int firstSeed) {
         var found = new ArrayList<String>();
         for (var seed = firstSeed; seed < firstSeed + 3 * SEEDS && found.isEmpty(); seed++) {
             var violation = Simulation.run(seed, with(bug)).violation();

@@ -31,7 +31,7 @@ class BalsaClusterTest {
     }
 
     @Test
-    void electAnotherLeaderWhenTheirsIsSeparated() {
+    void electAnotherLeaderWhenTheirsIsPartitioned() {
         var leader = balsa.leader();
 
         balsa.partition(leader);
@@ -46,7 +46,7 @@ class BalsaClusterTest {
     }
 
     @Test
-    void goOnWithoutAPausedLeaderWhichThenCatchesUp() {
+    void continueWithoutAPausedLeaderThatLaterCatchesUp() {
         var paused = balsa.leader();
 
         paused.pause();
@@ -74,7 +74,7 @@ class BalsaClusterTest {
     }
 
     @Test
-    void endLeasesOnDemand() {
+    void expireLeasesOnDemand() {
         var lock = balsa.client().recipes().withTtl(Duration.ofMinutes(10)).lock("a").acquire();
         var lease = balsa.client().keys().get(lock.key()).orElseThrow().lease();
 

@@ -45,7 +45,7 @@ class LocksUnderFaultsTest {
     private record Write(long revision, long token) {}
 
     @Test
-    void haveOneHolderAndKeepNobodyWaiting() throws Exception {
+    void areExclusiveAndStarveNoClient() throws Exception {
         var seed = Long.getLong("faults.seed", System.nanoTime());
         var random = new Random(seed);
         var threads = new ArrayList<Thread>();

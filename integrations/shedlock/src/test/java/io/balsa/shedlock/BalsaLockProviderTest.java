@@ -50,7 +50,7 @@ class BalsaLockProviderTest {
     }
 
     @Test
-    void oneHasTheLockUntilItIsReleased() {
+    void aLockIsExclusiveUntilItIsReleased() {
         var lock = lock("a").orElseThrow();
         assertThat(lock("a")).isEmpty();
         assertThat(lock("b")).isPresent();
@@ -61,7 +61,7 @@ class BalsaLockProviderTest {
     }
 
     @Test
-    void aLockEndsWhenItsTimeIsOver() {
+    void aLockExpires() {
         var lock = lock("a", SHORT, Duration.ZERO).orElseThrow();
         awaitRelease("a");
         var next = lock("a");
@@ -80,7 +80,7 @@ class BalsaLockProviderTest {
     }
 
     @Test
-    void aLockStaysForItsLeastTime() {
+    void aLockIsHeldForItsMinimumTime() {
         lock("a", LONG, LONG).orElseThrow().unlock();
         assertThat(lock("a")).isEmpty();
 

@@ -60,7 +60,7 @@ class BalsaAutoConfigurationTest {
     }
 
     @Test
-    void givesAClientAndLocks() {
+    void providesAClientAndLocks() {
         application()
                 .run(context -> {
                     context.getBean(BalsaClient.class).keys().put("a", "1");
@@ -80,7 +80,7 @@ class BalsaAutoConfigurationTest {
     }
 
     @Test
-    void tellsTheHealthOfTheGroup() {
+    void reportsTheHealthOfTheCluster() {
         application()
                 .run(context -> {
                     // A first call loads classes, for longer than a check of health may wait.
@@ -112,7 +112,7 @@ class BalsaAutoConfigurationTest {
     }
 
     @Test
-    void tellsAProgramThatItLeads() {
+    void publishesALeadershipEvent() {
         application()
                 .withUserConfiguration(Reports.class)
                 .withPropertyValues("balsa.leader.role=reports")
@@ -132,7 +132,7 @@ class BalsaAutoConfigurationTest {
     }
 
     @Test
-    void usesTheClientOfTheProgramIfItHasOne() {
+    void usesTheApplicationsOwnClient() {
         application()
                 .withUserConfiguration(WithMember.class)
                 .run(context ->

@@ -79,7 +79,7 @@ class ImportedSettingsTest {
     }
 
     @Test
-    void areLoadedAgainWhenTheyChange() {
+    void areReloadedWhenTheyChange() {
         var keys = member.client().keys();
         keys.put("shop/settings/orders/max", "3");
         keys.put("shop/settings/greeting", "hello");
@@ -99,7 +99,7 @@ class ImportedSettingsTest {
     }
 
     @Test
-    void thatMakeNoSenseChangeNothing() {
+    void areNotAppliedIfInvalid() {
         var keys = member.client().keys();
         keys.put("shop/settings/orders/max", "3");
         try (var shop = run(member.endpoint().orElseThrow(), "balsa:shop/settings/")) {

@@ -32,7 +32,7 @@ class VertxClusterTest {
     }
 
     @Test
-    void aNodeThatWasMissedComesBack(@TempDir Path directory) throws Exception {
+    void aNodeRegistersAgainAfterLosingItsLease(@TempDir Path directory) throws Exception {
         var options =
                 MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
         try (var member = EmbeddedMember.start(options)) {

@@ -27,7 +27,7 @@ class JsonFailuresTest {
                 "get a b -o json",
                 "get -o json --frobnicate"
             })
-    void aCommandLineThatMakesNoSense(String line) throws Exception {
+    void anInvalidCommandLine(String line) throws Exception {
         var failure = failure(CliRunner.run(line.split(" ")));
 
         assertThat(failure.get("code").asText()).isEqualTo("usage");
@@ -37,13 +37,13 @@ class JsonFailuresTest {
     }
 
     @Test
-    void whatIsNoOptionIsNoWishForJson() {
+    void onlyTheOutputOptionRequestsJson() {
         assertThat(CliRunner.run("get", "--", "-o", "json").err()).startsWith("balsa: ");
         assertThat(CliRunner.run("get", "a", "b", "-o", "table").err()).startsWith("balsa: ");
     }
 
     @Test
-    void nobodyIsThere() throws Exception {
+    void noMemberIsReachable() throws Exception {
         var nobody = TestCluster.unusedEndpoint();
 
         for (var command : new String[] {"get k", "cluster transfer", "cluster watch"}) {
@@ -58,7 +58,7 @@ class JsonFailuresTest {
     }
 
     @Test
-    void whatAMemberRefusesAndWhatIsNotThere() throws Exception {
+    void rejectedRequestsAndMissingKeys() throws Exception {
         var endpoint = TestCluster.endpoint(cluster.alone());
 
         var unknown =

@@ -48,7 +48,7 @@ class MainTest {
                     config check --node-id 0      | --node-id: node_id must be greater than 0
                     config check /nowhere.toml    | /nowhere.toml
                     """)
-    void aCommandLineThatMakesNoSenseEndsWithTwoAndSaysWhy(String line, String message) {
+    void anInvalidCommandLineExitsWithTwoAndSaysWhy(String line, String message) {
         var outcome = CliRunner.run(line.split(" "));
 
         assertThat(outcome.err()).startsWith("balsa: ").contains(message);
@@ -82,8 +82,8 @@ class MainTest {
                     role revoke-permission --from-key r | --from-key takes one KEY
                     cas a b --if-version 0        | --if-version must be at least 1
                     """)
-    void aReadOrWriteThatMakesNoSenseAsksNobody(String line, String message) {
-        aCommandLineThatMakesNoSenseEndsWithTwoAndSaysWhy(line, message);
+    void anInvalidReadOrWriteContactsNoMember(String line, String message) {
+        anInvalidCommandLineExitsWithTwoAndSaysWhy(line, message);
     }
 
     @ParameterizedTest

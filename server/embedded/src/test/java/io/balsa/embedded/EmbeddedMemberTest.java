@@ -76,7 +76,7 @@ class EmbeddedMemberTest {
     }
 
     @Test
-    void givesAProgramLocksWatchesAndLeases() throws Exception {
+    void providesLocksWatchesAndLeases() throws Exception {
         var client = start(MemberOptions.standalone(directory)).client();
         var seen = new AtomicReference<String>();
         try (var settings =
@@ -101,7 +101,7 @@ class EmbeddedMemberTest {
     }
 
     @Test
-    void formsAGroupWithOthersAndPassesChangesOnToItsLeader() throws Exception {
+    void formsAClusterAndForwardsChangesToItsLeader() throws Exception {
         var ports = FreePorts.choose(3);
         var addresses =
                 Map.of(
@@ -129,7 +129,7 @@ class EmbeddedMemberTest {
     }
 
     @Test
-    void failsCallsInsteadOfLettingThemWaitWhenItEnds() throws Exception {
+    void failsPendingCallsWhenItStops() throws Exception {
         var member = start(MemberOptions.standalone(directory));
         var client = member.client();
         client.recipes().lock("a").acquire();

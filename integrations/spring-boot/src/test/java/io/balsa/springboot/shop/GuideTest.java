@@ -30,7 +30,7 @@ class GuideTest {
     }
 
     @Test
-    void aProgramWithAMemberInsideLeads(@TempDir Path directory) {
+    void anApplicationWithAnEmbeddedMemberBecomesLeader(@TempDir Path directory) {
         var arguments = new String[] {"--shop.data=" + directory, "--balsa.leader.role=reports"};
         try (var shop = SpringApplication.run(Shop.class, arguments)) {
             shop.getBean(BalsaClient.class).keys().put("a", "1");

@@ -31,7 +31,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void sendsAsManyRequestsAsAskedAndReportsThemAll() throws Exception {
+    void sendsAndReportsTheGivenNumberOfRequests() throws Exception {
         var outcome = bench("put", "--requests", "500", "--clients", "8", "--json");
 
         assertThat(outcome.exitCode()).isZero();
@@ -48,7 +48,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void speaksTlsWhenToldWhomToBelieve(@TempDir Path directory) throws Exception {
+    void usesTlsWhenGivenACa(@TempDir Path directory) throws Exception {
         var authority = TestAuthority.named("ours");
         var trusted = authority.write(directory.resolve("ca.pem")).toString();
         var issued = authority.issue("server").write(directory, "server");
@@ -74,7 +74,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void countsFailuresByStatusAndGoesOn() throws Exception {
+    void countsFailuresByStatusAndContinues() throws Exception {
         server.failEvery = 10;
 
         var outcome = bench("put", "--requests", "200", "--clients", "4", "--json");
@@ -86,7 +86,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void saysWhatTheFirstFailureOfAKindSaid() {
+    void reportsTheFirstMessageOfEachStatus() {
         server.failEvery = 2;
 
         var outcome = bench("put", "--requests", "10", "--clients", "1");
@@ -117,7 +117,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void saysThatNobodyAnswers() {
+    void reportsAnUnreachableTarget() {
         server.close();
 
         var outcome = CliRunner.run("bench", "put", "-e", server.endpoint(), "--warmup", "50ms");

@@ -28,7 +28,7 @@ class ClusterCommandsTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
-    void foundsAGroupAndLetsItGrowAndShrink() throws Exception {
+    void bootstrapsGrowsAndShrinksACluster() throws Exception {
         var servers = cluster.threeUnbootstrapped();
         var first = TestCluster.endpoint(servers.getFirst());
 
@@ -56,7 +56,7 @@ class ClusterCommandsTest {
 
     /// A leader that was just elected has heard of nobody yet.
     @Test
-    void takesNobodyForGoneRightAfterAnElection() throws Exception {
+    void considersNoMemberDownRightAfterAnElection() throws Exception {
         var all = TestCluster.endpoints(cluster.three());
 
         for (var round = 1; round <= 6; round++) {
@@ -65,7 +65,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void foundsAGroupOfSeveralMembersAtOnce() throws Exception {
+    void bootstrapsAClusterOfSeveralMembers() throws Exception {
         var servers = cluster.threeUnbootstrapped();
 
         ok(
@@ -81,7 +81,7 @@ class ClusterCommandsTest {
 
     /// Also where others are not there at all, as with the default endpoints.
     @Test
-    void saysAtOnceHowMembersOfNoGroupGetOne() throws Exception {
+    void failsFastWithAHintIfTheClusterIsNotBootstrapped() throws Exception {
         var servers = cluster.threeUnbootstrapped();
         var first = TestCluster.endpoint(servers.getFirst());
 
@@ -106,7 +106,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void handsLeadershipToWhomeverIsUpToDate() throws Exception {
+    void transfersLeadershipToAnUpToDateVoter() throws Exception {
         var servers = cluster.three();
         var before = TestCluster.leader(servers);
 
@@ -117,7 +117,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void refusesWhatTheGroupRefusesAndSaysWhatToDo() throws Exception {
+    void reportsRejectedChangesWithAHint() throws Exception {
         var one = TestCluster.endpoint(cluster.alone());
 
         failed(run("cluster init -e " + one), "belongs to", "shows its cluster");
@@ -129,7 +129,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void doesNotRemoveOrHandOverWhereTheOthersAreDown() throws Exception {
+    void rejectsARemovalOrTransferThatDependsOnADownMember() throws Exception {
         var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         var others = TestCluster.without(leader, servers);
@@ -158,7 +158,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void saysHowFarALearnerIsThatDoesNotCatchUp() throws Exception {
+    void reportsALearnerThatDoesNotCatchUp() throws Exception {
         var one = TestCluster.endpoint(cluster.alone());
         var nobody = TestCluster.unusedEndpoint();
 
@@ -176,7 +176,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void saysThatNobodyLeadsWhenTheMajorityIsGone() throws Exception {
+    void reportsNoLeaderWithoutAQuorum() throws Exception {
         var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         for (var follower : TestCluster.without(leader, servers)) {
@@ -206,7 +206,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void saysWhenNobodyIsThere() throws Exception {
+    void reportsThatNoMemberIsReachable() throws Exception {
         var nobody = TestCluster.unusedEndpoint();
 
         for (var command :
@@ -225,7 +225,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void watchesLeadershipMoveAndMembersGo() throws Exception {
+    void watchPrintsTheStatusOfEachMember() throws Exception {
         var servers = cluster.three();
         TestCluster.awaitAllApplied(servers);
         var all = TestCluster.endpoints(servers);
@@ -242,7 +242,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void watchShowsANewLeaderAndANewMemberUntilNobodyReads() throws Exception {
+    void watchShowsANewLeaderAndANewMemberUntilItsOutputIsClosed() throws Exception {
         var servers = cluster.three();
         var all = TestCluster.endpoints(servers);
         var next = TestCluster.without(TestCluster.leader(servers), servers).getFirst();

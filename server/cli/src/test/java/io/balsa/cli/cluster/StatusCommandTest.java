@@ -13,7 +13,7 @@ class StatusCommandTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @Test
-    void showsARowForEachMemberAndWhyOneDoesNotAnswer() throws Exception {
+    void showsARowForEachMemberAndWhyOneIsUnreachable() throws Exception {
         var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
@@ -36,7 +36,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void printsJsonForPrograms() throws Exception {
+    void printsJson() throws Exception {
         var up = TestCluster.endpoint(cluster.alone());
         var down = TestCluster.unusedEndpoint();
 
@@ -50,7 +50,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void endsWithZeroWhenAllAreThereAndOneLeads() throws Exception {
+    void exitsWithZeroWhenAllAreUpAndThereIsALeader() throws Exception {
         var servers = cluster.three();
         TestCluster.leader(servers);
         var all = TestCluster.endpoints(servers);
@@ -64,7 +64,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void endsWithThreeWhenNobodyAnswers() throws Exception {
+    void exitsWithThreeWhenNoMemberResponds() throws Exception {
         var outcome = CliRunner.run("cluster", "status", "-e", TestCluster.unusedEndpoint());
 
         assertThat(outcome.exitCode()).isEqualTo(3);

@@ -35,7 +35,7 @@ class ConfigCommandTest {
 
     /// The value behind a # is the default. Files have none.
     @Test
-    void theExampleTellsTheDefaultOfEveryKey() throws Exception {
+    void theExampleShowsTheDefaultOfEveryKey() throws Exception {
         var all = Files.readString(EXAMPLE);
         var usual =
                 Pattern.compile("(?m)^# (?=[a-z_]+(?<!_file) = |\\[)").matcher(all).replaceAll("");
@@ -75,7 +75,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void showsWhatCountsAndWhereItComesFrom() throws Exception {
+    void showsEffectiveValuesAndTheirSources() throws Exception {
         var file = file("[node]\nnode_id = 7\n[raft]\npriority = 50\n");
 
         var outcome = CliRunner.run("config", "check", file, "--http-port", "8080");
@@ -90,7 +90,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void writesWhatCountsAsAFileThatSaysTheSame() throws Exception {
+    void printsTheEffectiveValuesAsAnEquivalentFile() throws Exception {
         var file =
                 file(
                         """
@@ -117,7 +117,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void writesJsonForPrograms() throws Exception {
+    void printsJson() throws Exception {
         var outcome = CliRunner.run("config", "check", "-o", "json", "--set", "raft.priority=3");
 
         var all = Json.parse(outcome.out());
@@ -130,7 +130,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void printsAllMistakesAndEndsWithTwo() throws Exception {
+    void printsAllErrorsAndExitsWithTwo() throws Exception {
         var file = file("[node]\nnode_id = 0\nname = \"x\"\n[raft]\npriority = 200\n");
 
         var outcome = CliRunner.run("config", "check", file);

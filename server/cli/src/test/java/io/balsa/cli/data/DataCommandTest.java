@@ -84,7 +84,7 @@ class DataCommandTest {
     }
 
     @Test
-    void showsWhatIsInSoundData() {
+    void inspectsIntactData() {
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).as(verified.err()).isEqualTo(ExitCode.OK);
         assertThat(verified.out()).contains("0000000001.log").endsWith("The data is intact.\n");
@@ -100,7 +100,7 @@ class DataCommandTest {
     }
 
     @Test
-    void namesThePlaceOfDamageAndSetsItAside() throws IOException {
+    void locatesAndQuarantinesCorruption() throws IOException {
         flipABit();
 
         var verified = CliRunner.run("data", "verify", data);
@@ -116,7 +116,7 @@ class DataCommandTest {
     }
 
     @Test
-    void namesEveryDamageOfLogAndSnapshotsAtOnce() throws IOException {
+    void reportsAllCorruptionInLogAndSnapshotsInOneRun() throws IOException {
         var files = writeSnapshots();
         flipABit();
         flipABit(files.get(0), 10_000);
@@ -157,7 +157,7 @@ class DataCommandTest {
     }
 
     @Test
-    void knowsWhichPartOfTheDataARepairHasRead() throws IOException {
+    void tracksTheProgressOfARepair() throws IOException {
         var read = new ReadProgress();
         assertThat(read.step("repairing").part()).isEmpty();
         try (var disks = DataCommand.Disks.open(Path.of(data))) {
@@ -167,7 +167,7 @@ class DataCommandTest {
     }
 
     @Test
-    void looksIntoALogInRocksDb() throws Exception {
+    void inspectsALogInRocksDb() throws Exception {
         start("rocksdb").close();
 
         assertThat(CliRunner.run("data", "verify", data).out())
@@ -196,7 +196,7 @@ class DataCommandTest {
     }
 
     @Test
-    void savesAMemberWithPairsOnDiskAndLeavesNothingElse() throws Exception {
+    void savesAMemberWithTheRocksDbEngineAndLeavesNoOtherFiles() throws Exception {
         start("segmented", "rocksdb").close();
 
         var saved =
@@ -240,7 +240,7 @@ class DataCommandTest {
     }
 
     @Test
-    void refusesAFolderOfSomethingElse() throws IOException {
+    void rejectsAPathThatIsNotADataDirectory() throws IOException {
         assertRejected(directory.toString(), "no data directory");
         assertRejected(directory.resolve("nowhere").toString(), "there is no such folder");
         assertRejected(Path.of(data, "FORMAT").toString(), "it is a file");

@@ -17,7 +17,7 @@ class DemoMemberTest {
             DemoMember.layOut(List.of(11, 12, 13), List.of(21, 22, 23), Path.of("/data"));
 
     @Test
-    void theServerTakesItsConfiguration() throws Exception {
+    void theServerAcceptsItsConfiguration() throws Exception {
         var text = members.get(1).configurationText(members);
         var config = ConfigReader.parse("balsa.toml", text, Map.of());
 
@@ -29,7 +29,7 @@ class DemoMemberTest {
     }
 
     @Test
-    void exactlyOneFoundsTheCluster() throws Exception {
+    void exactlyOneBootstrapsTheCluster() throws Exception {
         for (var member : members) {
             var text = member.configurationText(members);
             var config = ConfigReader.parse("balsa.toml", text, Map.of());
@@ -39,7 +39,7 @@ class DemoMemberTest {
     }
 
     @Test
-    void whatNoTwoMembersShareIsToldByOptionsToo() throws Exception {
+    void perMemberSettingsAreAlsoPassedAsOptions() throws Exception {
         var member = members.get(1);
         var options = List.of(MemberProcess.arguments(member));
         var text = member.configurationText(members);

@@ -22,13 +22,13 @@ class PortCheckTest {
     }
 
     @Test
-    void aPortServesOnePurpose() {
+    void rejectsADuplicatePort() {
         assertThatThrownBy(() -> PortCheck.requireFree(List.of(7), List.of(7)))
                 .hasMessage("--client-ports and --peer-ports list a port twice");
     }
 
     @Test
-    void aPortIsANumberThatSocketsTake() {
+    void rejectsAPortOutOfRange() {
         assertThatThrownBy(() -> PortCheck.requireFree(List.of(1), List.of(70_000)))
                 .hasMessage("--peer-ports: 70000 is not a port");
     }

@@ -16,13 +16,13 @@ class StatusChangesTest {
     private final StatusChanges statusChanges = new StatusChanges();
 
     @Test
-    void aMemberThatIsNotUpYetIsNoNews() {
+    void aMemberThatIsNotUpYetIsNotReported() {
         assertThat(statusChanges.since(Map.of(1, DOWN, 2, DOWN))).isEmpty();
         assertThat(statusChanges.isLed()).isFalse();
     }
 
     @Test
-    void tellsWhoLeads() {
+    void reportsTheLeader() {
         assertThat(statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2))))
                 .containsExactly("member 1 is the leader in term 2");
         assertThat(statusChanges.isLed()).isTrue();
@@ -30,7 +30,7 @@ class StatusChangesTest {
     }
 
     @Test
-    void tellsThatALeaderIsGoneAndWhoFollows() {
+    void reportsALostLeaderAndItsSuccessor() {
         statusChanges.since(Map.of(1, leader(1, 2), 2, follower(2, 2)));
 
         assertThat(statusChanges.since(Map.of(1, DOWN, 2, follower(2, 2))))

@@ -30,7 +30,7 @@ class BinaryValuesTest {
     }
 
     @Test
-    void whatComesFromTheInputGoesToTheOutput() throws Exception {
+    void binaryValuesRoundTrip() throws Exception {
         var bytes = new byte[256];
         for (var i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) i;
@@ -43,7 +43,7 @@ class BinaryValuesTest {
     }
 
     @Test
-    void whatWouldBeStoredAsSomethingElseIsRefused() throws Exception {
+    void anArgumentThatWouldBeGarbledIsRejected() throws Exception {
         var rejected = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
 
         assertThat(rejected.exitCode()).isEqualTo(2);

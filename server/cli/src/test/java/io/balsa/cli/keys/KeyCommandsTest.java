@@ -52,7 +52,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aMissingKeyEndsWithOne() {
+    void aMissingKeyExitsWithOne() {
         assertThat(run("get", "nothing"))
                 .isEqualTo(new Outcome(1, "", "balsa: key 'nothing' not found\n"));
         assertThat(run("del", "nothing"))
@@ -76,7 +76,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void whatWasThereCanBeReadUntilItIsCompacted() {
+    void oldRevisionsCanBeReadUntilTheyAreCompacted() {
         run("put", "k", "one");
         run("put", "k", "two");
         run("del", "k");
@@ -104,7 +104,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aRangeGoesFromAKeyToBeforeAnother() {
+    void aRangeIsHalfOpen() {
         for (var key : new String[] {"a", "b", "c", "d"}) {
             run("put", key, "v");
         }
@@ -121,7 +121,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void writesOnlyAKeyThatIsAsExpected() {
+    void casWritesOnlyIfTheConditionHolds() {
         assertThat(run("cas", "k", "one", "--if-absent"))
                 .isEqualTo(new Outcome(0, "ok, revision 2\n", ""));
         assertThat(run("cas", "k", "two", "--if-absent"))
@@ -141,7 +141,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void saysInJsonWhatIsThereInstead() {
+    void aFailedCasShowsTheActualValueInJson() {
         run("put", "k", "one");
 
         assertThat(run("cas", "k", "two", "--if-absent", "-o", "json").out())
@@ -175,7 +175,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void saysWhatIsTooSmallOrTooLarge() {
+    void rejectsAnEmptyKeyAndAnOversizedValue() {
         var nameless = run("put", "", "x");
         assertThat(nameless.exitCode()).isEqualTo(2);
         assertThat(nameless.err()).isEqualTo("balsa: KEY is empty: a key has at least one byte\n");
@@ -240,7 +240,7 @@ class KeyCommandsTest {
 
     /// It takes connections and never says a word.
     @Test
-    void movesOnWhenAMemberDoesNotAnswer() throws Exception {
+    void failsOverWhenAMemberDoesNotRespond() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var both = "127.0.0.1:%d,%s".formatted(mute.getLocalPort(), endpoint);
 
@@ -252,7 +252,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void saysWhomItCouldNotReachAndWhatToDo() throws Exception {
+    void namesTheUnreachableEndpointWithAHint() throws Exception {
         var nobody = TestCluster.unusedEndpoint();
 
         for (var command :
@@ -268,7 +268,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void saysWhenTheMemberThatAnswersIsNotOneOfBalsa() throws Exception {
+    void timesOutOnAPortThatIsNotABalsaMember() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var where = "127.0.0.1:" + mute.getLocalPort();
 
@@ -280,7 +280,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void saysWhetherAWriteMayHaveHappenedWhenTheMajorityIsGone() throws Exception {
+    void reportsWhetherAWriteMayHaveBeenAppliedWithoutAQuorum() throws Exception {
         var servers = cluster.three();
         var leader = TestCluster.leader(servers);
         for (var follower : TestCluster.without(leader, servers)) {

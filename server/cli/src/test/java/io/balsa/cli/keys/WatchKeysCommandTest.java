@@ -48,7 +48,7 @@ class WatchKeysCommandTest {
     }
 
     @Test
-    void showsWhatIsThereNowAndThenEveryChange() throws Exception {
+    void showsTheCurrentKeysAndThenEveryChange() throws Exception {
         var endpoint = TestCluster.endpoint(cluster.alone());
         write(endpoint);
         var out = new StringWriter();
@@ -93,7 +93,7 @@ class WatchKeysCommandTest {
     }
 
     @Test
-    void saysThatWhatItWouldHaveToShowIsCompacted() throws Exception {
+    void failsOnACompactedRevision() throws Exception {
         var server = cluster.alone();
         var endpoint = TestCluster.endpoint(server);
         try (var client = withLongTimeouts(endpoint)) {
@@ -115,7 +115,7 @@ class WatchKeysCommandTest {
     }
 
     @Test
-    void goesOnWhenTheMemberThatItAskedIsLost() throws Exception {
+    void resumesWhenItsMemberIsLost() throws Exception {
         var servers = cluster.three();
         var endpoints = TestCluster.endpoints(servers);
         try (var client = withLongTimeouts(endpoints.split(","))) {

@@ -22,7 +22,7 @@ class LeaseCommandTest {
     private String endpoints = "";
 
     @Test
-    void grantsShowsAndRevokesLeasesInTheWordsOfEtcdctl() throws Exception {
+    void grantsShowsAndRevokesLeasesWithEtcdctlsOutput() throws Exception {
         endpoints = TestCluster.endpoint(cluster.alone());
         var granted = run("lease", "grant", "600");
         assertThat(granted.out()).matches("lease [0-9a-f]{16} granted with TTL\\(600s\\)\n");
@@ -47,7 +47,7 @@ class LeaseCommandTest {
     }
 
     @Test
-    void pairsShowTheirLeaseInJson() throws Exception {
+    void keysShowTheirLeaseInJson() throws Exception {
         endpoints = TestCluster.endpoint(cluster.alone());
         var id = run("lease", "grant", "10m").out().split(" ", 3)[1];
         var shown = "\"lease\" : \"%s\"".formatted(id);
@@ -62,7 +62,7 @@ class LeaseCommandTest {
     }
 
     @Test
-    void printsForPrograms() throws Exception {
+    void printsJson() throws Exception {
         endpoints = TestCluster.endpoint(cluster.alone());
         var granted = run("lease", "grant", "600500ms", "-o", "json").out();
         assertThat(granted).contains("\"ttl_ms\" : 600500");
@@ -92,7 +92,7 @@ class LeaseCommandTest {
     }
 
     @Test
-    void aLeaseEndsWithTheCommandThatItWasKeptFor() throws Exception {
+    void aLeaseIsRevokedWhenItsCommandExits() throws Exception {
         endpoints = TestCluster.endpoint(cluster.alone());
         var id = run("lease", "grant", "10m").out().split(" ", 3)[1];
         run("put", "a", "1", "--lease", id);
@@ -107,7 +107,7 @@ class LeaseCommandTest {
     }
 
     @Test
-    void refusesWhatIsNoLease() {
+    void rejectsInvalidTtlsAndLeaseIds() {
         endpoints = "127.0.0.1:1";
         assertThat(run("lease", "grant", "0").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("lease", "grant", "soon").exitCode()).isEqualTo(ExitCode.USAGE);

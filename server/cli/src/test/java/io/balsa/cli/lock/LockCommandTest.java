@@ -107,7 +107,7 @@ class LockCommandTest {
     }
 
     @Test
-    void aValueThatIsNoTextIsShownInBase64() throws Exception {
+    void aBinaryValueIsShownInBase64() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
         var client = cluster.keep(BalsaClient.of(members));
         client.keys().put(ByteString.copyFromUtf8("e/1"), ByteString.fromHex("ff00"));

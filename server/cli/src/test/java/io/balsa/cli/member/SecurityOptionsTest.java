@@ -31,7 +31,7 @@ class SecurityOptionsTest {
     }
 
     @Test
-    void speaksInTheClearUnlessTold() {
+    void usesPlaintextByDefault() {
         var options = read().clientOptions(Duration.ofSeconds(1));
 
         assertThat(options.security()).isEqualTo(new ConnectionSecurity.Plaintext());
@@ -39,7 +39,7 @@ class SecurityOptionsTest {
     }
 
     @Test
-    void takesEtcdctlsOptions() {
+    void acceptsEtcdctlsOptions() {
         var options =
                 read(
                                 "--cacert=" + directory.resolve("ca.pem"),

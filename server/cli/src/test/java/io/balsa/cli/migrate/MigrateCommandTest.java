@@ -59,7 +59,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void copiesWhatWasWrittenSinceAndEndsTheWritesThere() {
+    void copiesLaterWritesAndBlocksPutsOnTheSource() {
         run("put", "a", "2", "-e", old);
         run("put", "b", "3", "-e", old);
         run("del", "b", "-e", old);
@@ -75,7 +75,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void refusesAClusterThatSomebodyElseWritesTo() {
+    void rejectsATargetWithOtherWrites() {
         run("put", "a", "2", "-e", old);
         run("put", "mine", "x", "-e", target);
 

@@ -23,7 +23,7 @@ class EndAfterFailureTest {
 
     /// An unfinished request delays its end by some seconds.
     @Test
-    void endsWithOneWhenItIsAskedToEndMeanwhile() throws Exception {
+    void exitsWithOneEvenAfterSigterm() throws Exception {
         try (var member = start()) {
             var client = member.await("clients at ([^ ,]+)").group(1);
             member.await("leads");
@@ -39,7 +39,7 @@ class EndAfterFailureTest {
 
     /// Nobody reads the log any more, so every thread that wants to log something blocks.
     @Test
-    void endsAlsoWhenItCannotEndInOrder() throws Exception {
+    void exitsEvenIfTheShutdownHangs() throws Exception {
         try (var member = start()) {
             var client = member.await("clients at ([^ ,]+)").group(1);
             member.await("leads");

@@ -68,7 +68,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void readsVariablesAndInTheirPlaceAFile() throws Exception {
+    void aConfigFileOverridesEnvironmentVariables() throws Exception {
         var variables = Map.of("ETCD_NAME", "a", "ETCD_AUTO_COMPACTION_RETENTION", "5m");
         var ofVariables = EtcdSettings.of(EtcdFlags.of(List.of("--max-txn-ops=9"), variables));
         assertThat(ofVariables.values())
@@ -115,12 +115,12 @@ class EtcdCommandTest {
                 "--name | needs a value",
                 "serve | is not a flag",
             })
-    void refusesWhatItCannotFollow(String arguments, String why) {
+    void rejectsUnsupportedFlags(String arguments, String why) {
         assertThatThrownBy(() -> settings(arguments.split(" "))).hasMessageContaining(why);
     }
 
     @Test
-    void servesClientsAndSaysSoInTheWordsOfEtcd() throws Exception {
+    void servesClientsAndLogsEtcdsReadyLine() throws Exception {
         try (var member =
                 ServeProcess.of(
                         "etcd",
@@ -159,7 +159,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void encryptsWithACertificateOfItsOwn() throws Exception {
+    void encryptsWithASelfSignedCertificate() throws Exception {
         try (var member =
                 ServeProcess.of(
                         "etcd",

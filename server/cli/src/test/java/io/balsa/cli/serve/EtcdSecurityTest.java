@@ -26,7 +26,7 @@ class EtcdSecurityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " --client-cert-auth=false"})
-    void authoritiesAloneRequireACertificateButMakeNobodyAUser(String more) {
+    void aCaAloneRequiresACertificateButMapsNoUser(String more) {
         assertThat(settings(TLS + " --trusted-ca-file=ca" + more))
                 .containsEntry("tls.client_cert_auth", "true")
                 .containsEntry("tls.common_name_is_user", "false");
@@ -57,7 +57,7 @@ class EtcdSecurityTest {
     }
 
     @Test
-    void honoursWhatItHasASettingForAndAcceptsWhatHoldsAnyway() {
+    void honoursSupportedFlagsAndAcceptsThoseAlreadyMet() {
         var met =
                 " --tls-min-version=TLS1.2 --cipher-suites= --auth-token=simple --bcrypt-cost=10"
                         + " --auth-token-ttl=300 --peer-auto-tls=false";
@@ -87,7 +87,7 @@ class EtcdSecurityTest {
                 "--client-cert-auth=yes | true or false",
                 "--log-level --client-cert-auth | needs a value",
             })
-    void refusesUrlsAndCertificatesThatDisagree(String arguments, String message) {
+    void rejectsUrlsAndCertificatesThatDisagree(String arguments, String message) {
         assertThatThrownBy(() -> settings(arguments)).hasMessageContaining(message);
     }
 
@@ -109,7 +109,7 @@ class EtcdSecurityTest {
                 "--listen-client-http-urls=http://a:1",
                 "--peer-client-cert-file=c",
             })
-    void refusesARestrictionThatItCannotEnforce(String flag) {
+    void rejectsARestrictionThatItCannotEnforce(String flag) {
         assertThatThrownBy(() -> settings(flag))
                 .hasMessageContaining(flag.replaceFirst("=.*", ": not supported"));
     }
@@ -121,7 +121,7 @@ class EtcdSecurityTest {
                 "peer-transport-security: {allowed-cn: [a, b]}",
                 "client-transport-security: {allowed-hostname: [a]}",
             })
-    void refusesTheSameAsAListInTheFile(String yaml) throws IOException {
+    void rejectsSuchARestrictionInTheConfigFile(String yaml) throws IOException {
         var file = Files.writeString(directory.resolve("etcd.yml"), yaml);
 
         assertThatThrownBy(() -> settings("--config-file=" + file))

@@ -61,7 +61,7 @@ class ServeTest {
     /// The clusters stay apart: the member that leads continues, and the other never finds a
     /// majority.
     @Test
-    void twoMembersThatFoundDifferentClustersRefuseEachOther() throws Exception {
+    void membersOfDifferentClustersRejectEachOther() throws Exception {
         try (var one = alone("a", "--node-id", "1")) {
             var up = one.await("clients at ([^ ,]+), peers at ([^ ,]+)");
             var port = FreePorts.one();
@@ -88,7 +88,7 @@ class ServeTest {
     }
 
     @Test
-    void tellsOfPeersThatTheClusterDoesNotKnowAndOfKeysWithoutEffect() throws Exception {
+    void logsUnknownPeersAndIneffectiveKeys() throws Exception {
         var listen = "127.0.0.1:" + FreePorts.one();
         try (var first = serve("a", listen, "--set", "storage.flush_interval_ms=5")) {
             first.await("have no effect with .*: storage.flush_interval_ms$");
@@ -103,7 +103,7 @@ class ServeTest {
     }
 
     @Test
-    void saysAllThatIsMissingAndEndsWithOne() throws Exception {
+    void reportsAllStartupErrorsAndExitsWithOne() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var file = Files.createFile(directory.resolve("file"));
             try (var member = serve("file", "127.0.0.1:" + taken.getLocalPort())) {

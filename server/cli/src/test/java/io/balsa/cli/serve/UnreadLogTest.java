@@ -25,7 +25,7 @@ class UnreadLogTest {
 
     /// At this level, the threads of the client port log each connection that is lost.
     @Test
-    void servesAndEndsWhenNobodyReadsItsLog() throws Exception {
+    void servesAndExitsWhileItsLogIsBlocked() throws Exception {
         try (var member = start("--log-level=debug")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
             member.await("leads");

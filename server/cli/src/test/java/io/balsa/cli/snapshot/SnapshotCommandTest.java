@@ -34,7 +34,7 @@ class SnapshotCommandTest {
     @TempDir private Path directory;
 
     @Test
-    void threeMembersBeginWithWhatAnotherClusterHad() throws Exception {
+    void restoresThreeMembersFromAnotherClustersSnapshot() throws Exception {
         var old = TestCluster.endpoint(cluster.alone());
         run("put", "a", "1", "-e", old);
         run("put", "a", "2", "-e", old);
@@ -82,7 +82,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void refusesToRestoreWhereItWouldDoHarm() throws Exception {
+    void neverOverwritesExistingFiles() throws Exception {
         var old = TestCluster.endpoint(cluster.alone());
         var file = directory.resolve("saved").toString();
         run("snapshot", "save", file, "-e", old);
@@ -100,7 +100,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void refusesATruncatedFileAndNeedsAnOptionForOneWithoutAChecksum() throws Exception {
+    void rejectsATruncatedFileAndNeedsAnOptionForOneWithoutAChecksum() throws Exception {
         var bytes = Files.readAllBytes(saveEmptyStore());
         var cut = Files.write(directory.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 10));
         var raw = Files.write(directory.resolve("db"), Arrays.copyOf(bytes, bytes.length - 32));
@@ -130,7 +130,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void refusesOptionsThatWouldOverflow() throws Exception {
+    void rejectsOptionsThatWouldOverflow() throws Exception {
         var file = saveEmptyStore();
 
         assertThat(restoreError(file, "--skip-revisions=" + Long.MAX_VALUE))

@@ -18,7 +18,7 @@ class ProgressBarTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void showsHowFarItIsAndLeavesNothingBehind() throws Exception {
+    void showsProgressAndClearsItsLine() throws Exception {
         var waiting = new ProgressBar(new PrintWriter(err), true, 0);
         var future = new CompletableFuture<String>();
         var polls = new AtomicInteger();
@@ -40,7 +40,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void isSilentWhereNobodyWatches() throws Exception {
+    void isSilentWithoutATerminal() throws Exception {
         var waiting = new ProgressBar(new PrintWriter(err), false, 0);
 
         assertThat(
@@ -52,7 +52,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void isSilentForAMoment() throws Exception {
+    void isSilentAtFirst() throws Exception {
         var waiting = new ProgressBar(new PrintWriter(err), true, Long.MAX_VALUE);
         var future = new CompletableFuture<String>();
         Thread.ofVirtual().start(() -> future.complete("x"));
@@ -62,7 +62,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void showsTheProgressOfWorkAndPassesOnItsResult() throws Exception {
+    void showsTheProgressOfWorkAndReturnsItsResult() throws Exception {
         var progress = new ProgressBar(new PrintWriter(err), true, 0);
         var seen = new CountDownLatch(1);
 
@@ -82,7 +82,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void passesOnWhyWorkFailed() {
+    void propagatesTheFailureOfWork() {
         var progress = new ProgressBar(new PrintWriter(err), false, 0);
 
         assertThatThrownBy(() ->

@@ -71,7 +71,7 @@ class QuarkusGuideTest {
     }
 
     @Test
-    void aProgramHasAClient(@TempDir Path directory) throws Exception {
+    void anApplicationHasAClient(@TempDir Path directory) throws Exception {
         var options = MemberOptions.standalone(directory).withClientPort("127.0.0.1:0");
         try (var member = EmbeddedMember.start(options)) {
             var members = Map.of("balsa.members", member.endpoint().orElseThrow());
@@ -89,7 +89,7 @@ class QuarkusGuideTest {
     }
 
     @Test
-    void aProgramHasAMemberInside(@TempDir Path directory) throws Exception {
+    void anApplicationEmbedsAMember(@TempDir Path directory) throws Exception {
         try (var application =
                 application(MemberProducer.class, Map.of("shop.data", "" + directory))) {
             assertThat(application.select(Reports.class).get().write("8 sold")).isTrue();
