@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 class AdminTest {
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
-    /// The client asks the last member first, which leads here only after a transfer.
+    /// The client contacts the last member first, which becomes the leader only after a transfer.
     @Test
     void growsAndShrinksAClusterThroughAFollower() throws Exception {
         var servers = cluster.threeUnbootstrapped();
@@ -78,7 +78,7 @@ class AdminTest {
         assertThat(voters(removed)).hasSize(2).doesNotContain(gone);
     }
 
-    /// It accepts the change and then does not answer, like a process that was stopped.
+    /// It accepts the change and then hangs, like a stopped process.
     @Test
     void failsOverWhenTheLeaderHangs() throws Exception {
         try (var hanging = new HangingLeader()) {
@@ -144,7 +144,7 @@ class AdminTest {
         assertThat(failure).hasMessageStartingWith(endpoint + ": ");
     }
 
-    /// gRPC alone would wait longer after each failure, in the end for minutes.
+    /// gRPC's own reconnect backoff would grow to minutes.
     @Test
     void reconnectsOnEveryStatusRequestToALostMember() throws Exception {
         try (var port = new ClosingPort()) {
@@ -172,7 +172,7 @@ class AdminTest {
 
         client.keys().put("k", "v");
         while (next(seen).getLastEntry().getIndex() <= before) {
-            // This was an earlier state. Look at the next one.
+            // An earlier status; read the next one.
         }
         server.close();
 

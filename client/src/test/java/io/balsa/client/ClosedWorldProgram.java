@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/// Uses calls, streams, errors and TLS, so that [ReflectionTrace] sees what the client's libraries
-/// find by name.
+/// Uses calls, streams, errors and TLS, so that [ReflectionTrace] sees all reflection in the
+/// client's libraries.
 final class ClosedWorldProgram {
     private ClosedWorldProgram() {}
 
-    /// Ends normally if all went well.
+    /// Exits normally on success.
     ///
-    /// @param arguments a member without TLS, one with it, and the file of its authority
+    /// @param arguments a plaintext endpoint, a TLS endpoint, and its CA file
     public static void main(String[] arguments) throws Exception {
         use(ClientOptions.of(arguments[0]));
         try (var credentials = Credentials.loadOnce(new TlsFiles(null, Path.of(arguments[2])))) {

@@ -32,7 +32,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// All that the client does with a group of Balsa, it does with etcd.
+/// Everything that the client does with Balsa also works with etcd.
 class EtcdContractTest {
     private static final Duration TTL = Duration.ofSeconds(20);
 
@@ -182,7 +182,7 @@ class EtcdContractTest {
         }
         var isLost = lease.state() == LeaseState.LOST;
         lease.close();
-        if (isLost) { // Then it is not revoked, but ends by itself.
+        if (isLost) { // Then it is not revoked, but expires.
             LiveCluster.await(() -> client.keys().text("a").isEmpty());
         }
         assertThat(client.keys().text("a")).isEmpty();
@@ -211,7 +211,8 @@ class EtcdContractTest {
         requireNonNull(subscriber.subscription).cancel();
     }
 
-    /// etcd sends a watch that is behind 1,000 revisions at a time, under its latest revision.
+    /// etcd sends a lagging watch 1,000 revisions at a time, with its latest revision in the
+    /// header.
     @ParameterizedTest
     @EnumSource
     void reportsNoRevisionAheadOfItsChanges(ServerKind kind) throws Exception {

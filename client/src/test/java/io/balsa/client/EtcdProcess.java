@@ -36,7 +36,7 @@ final class EtcdProcess implements AutoCloseable {
                         .start();
     }
 
-    /// Is there a program `etcd`?
+    /// Whether `etcd` is on the path.
     static boolean isInstalled() {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")));

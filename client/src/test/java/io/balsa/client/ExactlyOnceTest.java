@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/// Every write is applied once, whatever is lost on the way.
+/// Every write is applied exactly once, whichever messages are lost.
 class ExactlyOnceTest {
     private static final ByteString KEY = copyFromUtf8("k");
     private static final int WRITERS = 8;
@@ -108,7 +108,7 @@ class ExactlyOnceTest {
         var keys = cluster.client(List.of(server)).keys();
         keys.put("k", "1");
 
-        // Again if the member has written an entry of its own, as it does soon after its start.
+        // Retried if the member wrote an entry of its own, as it does soon after start-up.
         LiveCluster.await(() -> {
             var before = server.state().lastEntry();
             assertThatThrownBy(() -> keys.put(KEY, KEY, 404)).hasMessageContaining("lease");
@@ -116,7 +116,7 @@ class ExactlyOnceTest {
         });
     }
 
-    /// Another client's answers fill the room that the store has for all of them.
+    /// Another client's responses fill the store's shared response cache.
     @Test
     void opensANewSessionAfterAnEviction() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));

@@ -15,7 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Claims to lead, and answers only the second promotion.
+/// Claims to be the leader, and responds only to the second promotion.
 final class HangingLeader extends AdminServiceGrpc.AdminServiceImplBase implements AutoCloseable {
     private final Server server;
 

@@ -66,7 +66,9 @@ class KeyWatchTest {
         LiveCluster.await(() -> count() == 1);
 
         proxy.cut();
-        writer.asyncUsers().changePassword(root).join(); // That ends all tokens of the user.
+        writer.asyncUsers()
+                .changePassword(root)
+                .join(); // This invalidates all of the user's tokens.
         writer.keys().put("k", "2");
         proxy.heal();
 

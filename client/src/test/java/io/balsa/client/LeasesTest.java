@@ -107,7 +107,7 @@ class LeasesTest {
         assertThat(states).doesNotContain(LeaseState.LOST);
     }
 
-    /// One is cut off, the next one hangs. Only the last one answers.
+    /// The first is disconnected and the second hangs. Only the last one responds.
     @Test
     void aKeptLeaseFailsOverToAResponsiveMember() throws Exception {
         var server = cluster.alone();
@@ -132,8 +132,8 @@ class LeasesTest {
         assertThat(states).doesNotContain(LeaseState.LOST);
     }
 
-    /// Waits until a member shows more time than at the look before. The first look is no measure
-    /// for all later ones: it may come right after a renewal and see the whole TTL.
+    /// Waits until the remaining TTL is higher than at the previous poll. The first poll is not a
+    /// usable baseline: it may come right after a renewal and see the whole TTL.
     private static void awaitRenewal(BalsaClient client, KeptLease lease) {
         var before = new AtomicLong(remainingMillis(client, lease));
         LiveCluster.await(() -> {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// No library reaches the users of the client unnoticed.
+/// No dependency is added to the client unnoticed.
 class LibrariesTest {
     private static final Pattern LIBRARY = Pattern.compile("(?m)^ +([\\w.-]+):([\\w.-]+):");
 

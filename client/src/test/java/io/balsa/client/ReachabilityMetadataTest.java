@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// GraalVM must be told what a program finds by name. After a change of the contracts,
-/// `-Dgolden.rewrite` records their metadata.
+/// GraalVM needs metadata for everything accessed by reflection. After a change to the .proto
+/// files, `-Dgolden.rewrite` records it.
 class ReachabilityMetadataTest {
     private static final Pattern BY_NAME =
             Pattern.compile(
@@ -57,7 +57,7 @@ class ReachabilityMetadataTest {
         assertThat(metadataOf("client")).content().contains("newVirtualThreadPerTaskExecutor");
     }
 
-    /// Protocol Buffers finds their accessors by name, for example to print a message.
+    /// Protocol Buffers looks up their accessors by reflection, for example to print a message.
     @Test
     void namesEveryMessageBuilderAndEnumOfTheContracts() throws Exception {
         var expected =

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Runs a program under Java's debugger, and records what it finds by name, as GraalVM's tracing
+/// Runs a class under the Java debugger and records its reflective lookups, as GraalVM's tracing
 /// agent does. Each lookup becomes an entry of `reflect-config.json`.
 final class ReflectionTrace {
     private static final Map<String, String> LOOKUPS =

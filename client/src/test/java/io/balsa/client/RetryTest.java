@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 
-/// Checks which requests are sent again, and what a failure says.
+/// Checks which requests are retried, and what a failure reports.
 class RetryTest {
     private static final ByteString KEY = copyFromUtf8("k");
 
@@ -130,7 +130,7 @@ class RetryTest {
         assertThat(failure.mayHaveHappened()).isTrue();
     }
 
-    /// The last try has little time left, so its own failure rarely tells the cause.
+    /// The last attempt has little time left, so its own failure is rarely the cause.
     @Test
     void reportsTheErrorOfTheLastFullAttempt() throws Exception {
         var away = Status.UNAVAILABLE.withDescription("on holiday");

@@ -32,8 +32,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A server that fails as the test says, for failures that are rare with real members. Without
-/// instructions it answers.
+/// A server with scripted failures that are rare with real members. Without a script, it responds
+/// normally.
 final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     private static final Metadata.Key<ErrorDetail> DETAIL =
             Metadata.Key.of(
@@ -55,7 +55,7 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
 
-    /// @param once the number of a write; the default message if it has none
+    /// @param once the idempotency key of a write; the default message if it has none
     record Request(Object message, IdempotencyKey once) {}
 
     ScriptedMember() throws IOException {
@@ -81,25 +81,25 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
         return "127.0.0.1:" + server.getPort();
     }
 
-    /// Answers one request.
+    /// Responds to one request.
     ScriptedMember responds() {
         script.add(new Step.Respond());
         return this;
     }
 
-    /// Never answers one request.
+    /// Never responds to one request.
     ScriptedMember hangs() {
         script.add(new Step.Hang());
         return this;
     }
 
-    /// Fails one request, without saying whether it was carried out.
+    /// Fails one request, without saying whether it was applied.
     ScriptedMember fails(Status status) {
         script.add(new Step.Error(status, new Metadata()));
         return this;
     }
 
-    /// Fails one request in the way of a real member.
+    /// Fails one request with error details, like a real member.
     ScriptedMember fails(Status status, Reason reason, boolean mayHaveHappened) {
         var detail = ErrorDetail.newBuilder().setReason(reason);
         var trailers = new Metadata();

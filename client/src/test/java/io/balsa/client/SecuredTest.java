@@ -54,7 +54,7 @@ class SecuredTest {
         client(server, own).keys().put("a", "1");
         var anonymous = options(server, null);
         var member = anonymous.endpoints().getFirst();
-        // A call that is not repeated reports its own failure.
+        // A call that is not retried reports its own failure.
         assertThatThrownBy(() -> cluster.client(anonymous).admin().status(member))
                 .isInstanceOfSatisfying(
                         CallFailure.class,

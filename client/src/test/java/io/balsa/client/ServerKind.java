@@ -10,12 +10,12 @@ public enum ServerKind {
     BALSA,
     ETCD;
 
-    /// Starts a group of one member that ends with the test, and returns its endpoint.
+    /// Starts a single-member cluster that stops after the test, and returns its endpoint.
     public String start(TestCluster cluster) throws Exception {
         if (this == BALSA) {
             return TestCluster.endpoint(cluster.alone());
         }
-        assumeTrue(EtcdProcess.isInstalled(), "there is no program etcd (Debian: etcd-server)");
+        assumeTrue(EtcdProcess.isInstalled(), "etcd is not installed (Debian: etcd-server)");
         var endpoint = cluster.keep(new EtcdProcess()).endpoint();
         try (var client =
                 BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT))) {

@@ -12,11 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What the client's code must not call. Running it would show neither: Java 25 pins no thread at a
-/// monitor, and a test cannot set the time of day.
+/// Checks the bytecode for calls that the client must not make. Running it would reveal neither
+/// kind: Java 25 does not pin threads on monitors, and a test cannot set the wall clock.
 class ThreadsAndClocksTest {
-    /// What waits, and what runs code of the user, which may wait: listeners, and what follows a
-    /// future.
+    /// Blocking calls, and calls into user code, which may block: listeners and future callbacks.
     private static final Pattern MAY_BLOCK =
             Pattern.compile(
                     String.join(
@@ -26,7 +25,8 @@ class ThreadsAndClocksTest {
                             "^java/util/function/(Consumer|Function|BooleanSupplier)\\.",
                             "\\$(Subscriber|Listener|CallObserver)\\.on"));
 
-    /// These begin a call. If it fails at once, they complete a future that nobody else has yet.
+    /// These start a call. If it fails immediately, they complete a future that has no callbacks
+    /// yet.
     private static final Pattern BEGINS_A_CALL =
             Pattern.compile("CallContext\\.call\\(|Election\\.campaignAsync\\(");
 
@@ -64,7 +64,7 @@ class ThreadsAndClocksTest {
         return reached;
     }
 
-    /// So it means nothing to a lock when somebody sets the clock, ahead or back.
+    /// So locks are unaffected when the wall clock jumps in either direction.
     @Test
     void nothingReadsTheWallClock() throws Exception {
         assertThat(Bytecode.moduleOf(BalsaClient.class).stream().flatMap(Bytecode::uses))

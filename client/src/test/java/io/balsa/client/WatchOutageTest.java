@@ -95,7 +95,7 @@ class WatchOutageTest {
         assertThat(cache.get("k/old")).isEmpty();
     }
 
-    /// No task of the client runs, and the member gives up the connection.
+    /// No task of the client runs, and the member drops the connection.
     private void sleepDuring(Runnable night) {
         machine.awake = new CompletableFuture<>();
         network.cut();

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLHandshakeException;
 class GrpcFailuresTest {
     private static final Endpoint MEMBER = Endpoint.parse("127.0.0.1:2379");
 
-    /// gRPC says `UNKNOWN` of a connection that ends just as a call begins.
+    /// gRPC reports `UNKNOWN` for a connection that closes just as a call starts.
     @Test
     void aClosedConnectionMeansUnreachable() {
         var closed =
@@ -67,7 +67,7 @@ class GrpcFailuresTest {
         assertThat(failure.mayHaveHappened()).isFalse();
     }
 
-    /// gRPC judges that by itself, in words that name no setting.
+    /// gRPC enforces this itself, with a message that names no setting.
     @Test
     void anOversizedResponseNamesTheLimit() {
         var refused =
@@ -94,7 +94,7 @@ class GrpcFailuresTest {
         assertThat(failure.mayHaveHappened()).isFalse();
     }
 
-    /// The port refuses it before anybody could say more.
+    /// The port rejects it early, without error details.
     @Test
     void aMemberAtCapacityIsOverloaded() {
         var refused =

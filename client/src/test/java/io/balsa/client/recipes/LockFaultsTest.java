@@ -28,10 +28,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// No process believes that it holds what others have got, whatever happens to it, to its
-/// connection or to members. And nobody waits for somebody who is gone.
+/// No process believes that it holds a lock that another has acquired, whatever happens to it, its
+/// connection or the members. And no waiter is blocked by a holder that is gone.
 class LockFaultsTest {
-    /// Logback may have something to say about its configuration.
+    /// Silences Logback's status messages about its configuration.
     private static final String QUIET =
             "-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener";
 
@@ -195,7 +195,7 @@ class LockFaultsTest {
                         });
     }
 
-    /// The clock of a paused process goes on, so it knows at once when it wakes up.
+    /// The clock of a paused process keeps running, so it sees the loss as soon as it resumes.
     @Test
     void aProcessThatWasPausedDoesNotWriteWhatTheNextHolderProtects() throws Exception {
         var endpoint = TestCluster.endpoint(cluster.alone());

@@ -122,7 +122,7 @@ class RecipesTest {
         }
     }
 
-    /// In any order, many at once: nobody waits in a circle.
+    /// Many concurrent acquisitions, in any order, do not deadlock.
     @Test
     void takesSeveralLocksTogether() throws Exception {
         var recipes = client().recipes().withTtl(LONG);
@@ -301,7 +301,7 @@ class RecipesTest {
         keys.compact(last);
         proxy.heal();
 
-        if (kind == ServerKind.ETCD) { // An old one reports progress ahead of its changes.
+        if (kind == ServerKind.ETCD) { // Old etcd versions report progress ahead of their changes.
             TestCluster.await(() -> cache.get("a/2").isPresent());
         }
         assertThat(cache.await(last, TestCluster.TIMEOUT)).isTrue();

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 /// A process with a client, on a machine of its own. It can be paused, suspended or killed, and its
 /// clock can jump.
 final class ClientProcess implements ClientRuntime {
-    /// The clock of a machine that is suspended almost stands still.
+    /// The clock of a suspended machine almost stops.
     private static final double SUSPENDED = 0.001;
 
     private final SimulatedTime time;
@@ -50,7 +50,7 @@ final class ClientProcess implements ClientRuntime {
         startAt(process.now() + Math.max(0, nanos), task);
     }
 
-    /// Clocks change their speed, so it looks again when the time has come.
+    /// Clock rates change, so it checks again when the timer fires.
     private void startAt(long shown, Runnable task) {
         var delay = machine.processingDelays().run().draw(random);
         time.at(
@@ -82,17 +82,17 @@ final class ClientProcess implements ClientRuntime {
         return process.isAlive();
     }
 
-    /// Has its clock always gone on? Otherwise it cannot know when it has lost something.
+    /// Whether its clock has never stopped. Otherwise it cannot know when it has lost a lease.
     boolean hasTrueClock() {
         return hasTrueClock;
     }
 
-    /// It stands still, but its clock goes on: a long garbage collection.
+    /// The process stalls, but its clock keeps running: a long GC pause.
     void pause() {
         process.pause();
     }
 
-    /// The whole machine stands still, with its clock.
+    /// The whole machine is suspended, including its clock.
     void suspend() {
         hasTrueClock = false;
         slowDown(SUSPENDED);

@@ -4,24 +4,24 @@ import io.balsa.raft.testkit.checker.Violation;
 
 import java.util.function.Consumer;
 
-/// Something outside of the group that a lock protects. It accepts the highest fencing token so far
+/// A resource outside the cluster that a lock protects. It accepts the highest fencing token so far
 /// and higher ones.
 ///
-/// What it has accepted is judged as well: after a write of one holder, there is none of an earlier
-/// one.
+/// Accepted writes are also checked: no write of an earlier holder may follow one of a later
+/// holder.
 final class GuardedResource {
     private final boolean checksTokens;
     private final Consumer<Violation> onViolation;
     private long highest;
     private long last;
 
-    /// @param checksTokens false plants the mistake of many programs
+    /// @param checksTokens false plants a bug that many applications have
     GuardedResource(boolean checksTokens, Consumer<Violation> onViolation) {
         this.checksTokens = checksTokens;
         this.onViolation = onViolation;
     }
 
-    /// Accepts a write, or refuses it and returns false.
+    /// Accepts a write, or rejects it and returns false.
     boolean write(long fencingToken) {
         if (checksTokens && fencingToken < highest) {
             return false;

@@ -8,16 +8,16 @@ import io.balsa.raft.node.RequestOptions;
 import io.balsa.raft.testkit.simulation.SimulatedService.Member;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
-/// Ends leases whose time is over, as a server does on the leader.
+/// Expires leases, as a server does on the leader.
 record LeaseExpiry(SimulatedTime time, Member<KvResult> member, LeaseClock clock) {
     private static final long MILLISECOND = 1_000_000;
 
-    /// How often a member looks for them.
+    /// How often a member checks for expired leases.
     private static final long POLL_NANOS = 50 * MILLISECOND;
 
     private static final int BATCH_MAX = 2;
 
-    /// Goes on until the member ends.
+    /// Runs until the member stops.
     static void start(SimulatedTime time, Member<KvResult> member) {
         var clock =
                 StoreRegisters.of(member)

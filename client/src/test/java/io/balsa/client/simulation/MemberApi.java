@@ -63,16 +63,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// What the recipes need of a member's API: keys, transactions, leases, and sessions that make
-/// writes happen once.
+/// The part of a member's API that the recipes need: keys, transactions, leases, and sessions for
+/// exactly-once writes.
 ///
-/// @param random for the ids of leases
+/// @param random generates lease ids
 record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random, PlantedBug bug) {
     private static final long SECOND_MILLIS = 1_000;
 
-    /// Answers a request.
+    /// Handles a request.
     ///
-    /// @param once the number of a write in its session
+    /// @param once the idempotency key of a write
     CompletableFuture<Object> handle(
             MethodDescriptor<?, ?> method, Object request, @Nullable IdempotencyKey once) {
         if (method.equals(KVGrpc.getTxnMethod())) {
@@ -102,7 +102,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
         throw new AssertionError("no recipe needs " + method.getFullMethodName());
     }
 
-    /// Forgets all changes but the latest.
+    /// Compacts up to the latest revision.
     void compact() {
         var _ = propose(new Command.Compact(store.revision()));
     }
@@ -170,7 +170,7 @@ record MemberApi(Member<KvResult> member, KvStore store, RandomGenerator random,
         return new Execute(operation, serial, WorkLimits.DEFAULT);
     }
 
-    /// Fails if the store refuses the command.
+    /// Fails if the store rejects the command.
     private CompletableFuture<KvResult> propose(Command command) {
         return member.node()
                 .propose(CommandFormat.encode(command))

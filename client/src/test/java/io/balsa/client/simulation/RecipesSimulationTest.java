@@ -64,7 +64,7 @@ class RecipesSimulationTest {
                 .isEmpty();
     }
 
-    /// Otherwise a failed seed could not be looked into.
+    /// Otherwise a failed seed could not be debugged.
     @Test
     void isDeterministic() {
         var first = Simulation.run(3, with(PlantedBug.NONE));

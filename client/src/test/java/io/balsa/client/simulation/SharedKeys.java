@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-/// The keys of counter, barrier, settings and services at every revision, read from the store of
-/// the member that reached it first. What clients are told is judged by them.
+/// The oracle for counter, barrier, settings and services: their keys at every revision, read from
+/// the store of the first member to reach it. Client results are checked against it.
 final class SharedKeys {
     static final String PREFIX = "shared/";
     static final String COUNTER = PREFIX + "counter";
@@ -60,7 +60,7 @@ final class SharedKeys {
             if (amount != 0
                     && (sumsByAmount.put(amount, sum) != null
                             || rejectedAmounts.contains(amount))) {
-                fail("AddsCountOnce", amount + " is added again, or after it was refused");
+                fail("AddsCountOnce", amount + " was added again, or after it was rejected");
             }
         }
     }
@@ -96,7 +96,7 @@ final class SharedKeys {
         return !keyValues(BARRIER, revision).isEmpty();
     }
 
-    /// No two adds have the same, so each step of the counter tells whose it is.
+    /// Every add has a unique amount, so each step of the counter identifies its add.
     long nextAmount() {
         return ++lastAmount;
     }
@@ -107,11 +107,11 @@ final class SharedKeys {
         }
     }
 
-    /// The client has said that this add has not happened, and never will.
+    /// The client has reported that this add was not applied, and never will be.
     void checkRejected(long amount) {
         rejectedAmounts.add(amount);
         if (sumsByAmount.containsKey(amount)) {
-            fail("AddsCountOnce", amount + " is refused, but was added");
+            fail("AddsCountOnce", amount + " was rejected, but added");
         }
     }
 

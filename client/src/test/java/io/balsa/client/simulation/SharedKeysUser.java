@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// A process that counts, uses a barrier, keeps a cache and settings, offers a service and looks
-/// for those of others. [SharedKeys] judges what it is told.
+/// A process that updates a counter, uses a barrier, keeps a cache and settings, registers a
+/// service and discovers those of others. [SharedKeys] checks its results.
 final class SharedKeysUser {
     private final World world;
     private final SharedKeys shared;
@@ -87,7 +87,7 @@ final class SharedKeysUser {
         repeat("changes of settings", this::changeSettingAndHealth);
     }
 
-    /// Goes on until it has succeeded once. Nothing but a call may fail.
+    /// Retries until it has succeeded once. Only call failures are expected.
     private <T> void retry(String what, Supplier<CompletableFuture<T>> step, Consumer<T> then) {
         unfinished.add(what);
         var pause = new Delay(0, 2 * world.electionMaxNanos()).draw(world.random());
@@ -140,7 +140,7 @@ final class SharedKeysUser {
                 });
     }
 
-    /// The last thing that it does to the barrier is to lift it.
+    /// Its last operation on the barrier is always a release.
     private CompletableFuture<Void> changeBarrier() {
         var barrier = recipes.barrier(SharedKeys.BARRIER);
         if (world.random().nextBoolean()) {
@@ -188,21 +188,21 @@ final class SharedKeysUser {
                 });
     }
 
-    /// Repeats nothing that succeeds from now on.
+    /// Stops repeating successful operations.
     void finish() {
         isFinishing = true;
     }
 
-    /// What others must find of it in the end.
+    /// The instances that others must eventually discover.
     Stream<ServiceInstance> offered() {
         return isHealthy && registration != null
                 ? Stream.of(registration.instance())
                 : Stream.empty();
     }
 
-    /// Nothing once all its calls are answered and its copies are up to date.
+    /// Empty once all its calls have completed and its caches are up to date.
     ///
-    /// @param offered by all processes that live
+    /// @param offered the instances of all live processes
     List<String> waitsFor(Set<ServiceInstance> offered) {
         var missing = new ArrayList<>(unfinished);
         if (configuration == null || configuration.current() != shared.setting(shared.revision())) {

@@ -27,7 +27,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
 
     private static final long MILLISECOND = 1_000_000;
 
-    /// How often a member looks for changes, and a client for a connection that has broken.
+    /// How often a member polls for changes, and a client for a broken connection.
     private static final long POLL_NANOS = 20 * MILLISECOND;
 
     private static final int CHANGES_MAX = 100;
@@ -65,14 +65,14 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     public void start(Listener<A> listener, Metadata headers) {
         this.listener = listener;
         this.once = headers.get(ONCE);
-        if (options.getDeadline() != null) { // It counts by the real clock.
+        if (options.getDeadline() != null) { // gRPC's deadline uses the real clock, so simulate it.
             var nanos = connections.world().electionMaxNanos();
             client.startAfter(nanos, () -> close(Status.DEADLINE_EXCEEDED));
         }
         poll();
     }
 
-    /// Tells the client after a while if the connection is broken.
+    /// Notifies the client after a delay if the connection is broken.
     private void poll() {
         if (isBroken()) {
             client.startAfter(connections.delay(), () -> close(Status.UNAVAILABLE));
@@ -157,7 +157,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
                         });
     }
 
-    /// Without a leader, nobody knows whether a write has happened.
+    /// Without a leader, the outcome of a write is unknown.
     private static Status status(Throwable failure) {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         var status = Status.fromThrowable(cause);
@@ -197,7 +197,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         }
     }
 
-    /// Returns the revision to go on with.
+    /// Returns the next revision to send.
     private long sendChanges(MemberApi reached, KeyRange keys, long from)
             throws CompactedRevisionException {
         var next = from;

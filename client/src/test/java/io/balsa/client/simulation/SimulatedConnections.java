@@ -68,7 +68,7 @@ final class SimulatedConnections {
                 : new Delay(0, 20 * world.electionMaxNanos()).draw(world.random());
     }
 
-    /// Null if nobody can be reached.
+    /// Null if no member is reachable.
     @Nullable MemberApi anyMember() {
         var alive = members.stream().filter(member -> member.process().isAlive()).toList();
         if (alive.isEmpty() || isDown) {
@@ -78,7 +78,7 @@ final class SimulatedConnections {
         return new MemberApi(member, StoreRegisters.of(member).store(), world.random(), bug);
     }
 
-    /// Has the member heard from a leader lately? Otherwise it ends its watches.
+    /// Whether the member has had recent contact with a leader. Otherwise it cancels its watches.
     boolean hasLeader(Member<KvResult> member) {
         var state = member.node().state();
         return state.leader() != null

@@ -30,9 +30,10 @@ import java.util.stream.Stream;
 /// Processes that use the recipes of the real client, while members, connections and the processes
 /// themselves fail.
 ///
-/// What a lock protects accepts no write of an earlier holder after one of a later. Holders whose
-/// clocks work know that they have lost something before the group gives it away. Once everything
-/// works again, everybody who waits gets a turn. Each process is also a [SharedKeysUser].
+/// Safety: a protected resource accepts no write from an earlier holder after one from a later
+/// holder, and holders with working clocks see a loss before the cluster grants the lock to
+/// another. Liveness: after all faults are healed, every waiter eventually acquires. Each process
+/// is also a [SharedKeysUser].
 final class SimulatedRecipes implements SimulatedService<KvResult> {
     private static final int CONTENDERS = 4;
 
@@ -51,7 +52,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
     private final List<Holding> holdings = new ArrayList<>();
     private boolean isCalm;
 
-    /// @param process whose it is
+    /// @param process the holder
     private record Holding(ClientProcess process, RecipeKind kind, HeldLock lock) {
         boolean isLost() {
             return lock.state() == LeaseState.LOST;
@@ -166,7 +167,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         return missing;
     }
 
-    /// A process that wants one thing after the other.
+    /// A process that repeatedly acquires and releases a random recipe.
     private final class Contender {
         private final long ttlNanos = world.random().nextLong(4, 12) * world.electionMaxNanos();
         private ClientProcess process = boot();
@@ -233,7 +234,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             work(holding, holding.process.nanoTime() + draw(ttlNanos / (isCalm ? 4 : 1)));
         }
 
-        /// Looks at the state, and writes. But the write may take longer than the lock is held.
+        /// Checks the state, then writes. The write may arrive after the lock is lost.
         private void work(Holding holding, long end) {
             if (holding.isLost() || holding.process.nanoTime() >= end) {
                 count(holding.isLost() ? "locks lost" : "locks released");
@@ -260,9 +261,9 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
             if (resource.write(holding.lock.fencingToken())) {
                 count("writes accepted");
             } else {
-                count("writes refused");
+                count("writes rejected");
                 if (knowsTime(holding) && !holding.isLost()) {
-                    fail("HoldersCanWrite", "a write of the present holder was refused");
+                    fail("HoldersCanWrite", "a write of the current holder was rejected");
                 }
             }
         }
@@ -326,7 +327,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
                         "locks lost",
                         "locks released",
                         "waits given up",
-                        "writes refused",
+                        "writes rejected",
                         "watches compacted");
         return Stream.concat(Stream.concat(held, rest), SharedKeysUser.required())
                 .map(what -> "recipes: " + what);

@@ -68,7 +68,7 @@ final class StoreRegisters implements RegisterStateMachine<KvResult> {
             case PutResult _ -> new Result.Done();
             case DeleteResult delete -> new Result.Deleted(delete.deleted() > 0);
             case TxnResult txn -> new Result.Compared(txn.succeeded());
-            default -> throw new AssertionError(action + " is answered with " + result);
+            default -> throw new AssertionError(action + " has the unexpected result " + result);
         };
     }
 

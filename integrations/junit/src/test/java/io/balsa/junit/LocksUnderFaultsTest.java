@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 
-/// Several clients want one lock while members fail, one after the other. `-Dfaults.rounds=100`
-/// runs longer, and `-Dfaults.seed` repeats the faults of a run.
+/// Several clients contend for one lock while members fail one at a time. `-Dfaults.rounds=100`
+/// runs longer, and `-Dfaults.seed` replays the faults of a run.
 class LocksUnderFaultsTest {
     private static final int CLIENTS = 3;
     private static final int WRITES_OF_A_HOLDER = 10;
@@ -41,7 +41,7 @@ class LocksUnderFaultsTest {
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private volatile boolean isStopped;
 
-    /// What the store let a holder write.
+    /// A holder's write that the store accepted.
     private record Write(long revision, long token) {}
 
     @Test
@@ -75,7 +75,7 @@ class LocksUnderFaultsTest {
         assertThat(inOrder).extracting(Write::token).isSorted();
     }
 
-    /// The group has a majority all the time, so the lock goes on from one to the next.
+    /// The cluster always has a quorum, so the lock keeps changing hands.
     private void awaitTurns(String when) {
         var enough = sum() + HOLDERS_PER_FAULT;
         Polling.until("the lock changes hands " + when, () -> sum() >= enough);
@@ -115,7 +115,7 @@ class LocksUnderFaultsTest {
                     use(client, held);
                     holders.remove(id);
                 } catch (CallFailure failure) {
-                    holders.remove(id); // The next turn is a new one.
+                    holders.remove(id); // The next iteration acquires the lock again.
                 }
             }
         }

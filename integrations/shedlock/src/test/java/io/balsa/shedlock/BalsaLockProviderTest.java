@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What ShedLock expects of every provider.
+/// The contract of a ShedLock provider.
 class BalsaLockProviderTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(50);
@@ -57,7 +57,7 @@ class BalsaLockProviderTest {
 
         lock.unlock();
         lock("a").orElseThrow().unlock();
-        assertThat(client.leases().list()).hasSize(1); // That of b.
+        assertThat(client.leases().list()).hasSize(1); // The lease of b.
     }
 
     @Test

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The tests that ShedLock publishes for its providers. They sleep and expect answers within
-/// milliseconds, so they run only on request, on an idle machine.
+/// ShedLock's test kit for providers. It sleeps and expects responses within milliseconds, so it
+/// runs only on request, on an idle machine.
 @EnabledIfSystemProperty(named = "shedlock.kit", matches = "true")
 class ShedLockKitTest extends AbstractExtensibleLockProviderIntegrationTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();

@@ -83,7 +83,8 @@ class BalsaAutoConfigurationTest {
     void reportsTheHealthOfTheCluster() {
         application()
                 .run(context -> {
-                    // A first call loads classes, for longer than a check of health may wait.
+                    // The first call loads classes, which takes longer than the health check's
+                    // timeout.
                     context.getBean(BalsaClient.class).keys().get("first");
                     var health = health(context);
                     assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -100,7 +101,7 @@ class BalsaAutoConfigurationTest {
                 .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
     }
 
-    /// A program that notes when it leads.
+    /// An application that records when it becomes the leader.
     @Configuration
     static class Reports {
         private final List<String> roles = new CopyOnWriteArrayList<>();
@@ -118,11 +119,13 @@ class BalsaAutoConfigurationTest {
                 .withPropertyValues("balsa.leader.role=reports")
                 .run(context -> {
                     var roles = context.getBean(Reports.class).roles;
-                    Polling.until("the program leads", () -> roles.equals(List.of("reports")));
+                    Polling.until(
+                            "the application is the leader",
+                            () -> roles.equals(List.of("reports")));
                 });
     }
 
-    /// A program with a member inside.
+    /// An application with an embedded member.
     @Configuration
     static class WithMember {
         @Bean(destroyMethod = "")

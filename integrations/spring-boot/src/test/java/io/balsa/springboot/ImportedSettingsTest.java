@@ -91,7 +91,7 @@ class ImportedSettingsTest {
             keys.put("shop/settings/orders/max", "4");
 
             var changes = shop.getBean(Shop.class).changes;
-            Polling.until("the program is told", () -> !changes.isEmpty());
+            Polling.until("the application is notified", () -> !changes.isEmpty());
             assertThat(orders.max()).isEqualTo(4);
             assertThat(changes.get(0).settings()).containsEntry("orders.max", "4");
             assertThat(shop.getEnvironment().getProperty("orders.max")).isEqualTo("4");
@@ -105,7 +105,9 @@ class ImportedSettingsTest {
         try (var shop = run(member.endpoint().orElseThrow(), "balsa:shop/settings/")) {
             keys.put("shop/settings/orders/max", "many");
 
-            Polling.until("the program is told", () -> !shop.getBean(Shop.class).changes.isEmpty());
+            Polling.until(
+                    "the application is notified",
+                    () -> !shop.getBean(Shop.class).changes.isEmpty());
             assertThat(shop.getBean(Orders.class).max()).isEqualTo(3);
         }
     }

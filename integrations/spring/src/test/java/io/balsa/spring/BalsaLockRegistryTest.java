@@ -24,7 +24,7 @@ class BalsaLockRegistryTest {
     }
 
     @Test
-    @SuppressWarnings("LockNotBeforeTry") // It looks what happens between the two.
+    @SuppressWarnings("LockNotBeforeTry") // The test asserts between lock and unlock.
     void oneThreadOfAllProcessesHasALock() throws Exception {
         var endpoint = TestCluster.endpoint(cluster.alone());
         var here = registry(cluster.keep(BalsaClient.of(endpoint))).obtain("a");

@@ -18,7 +18,8 @@ public class EventBusOfVertxTest extends ClusteredEventBusTest {
         return MEMBER.manager(cluster);
     }
 
-    /// In place of Vert.x's, which gives two nodes 500 ms to find each other and to connect.
+    /// Replaces Vert.x's test, which gives two nodes only 500 ms to discover each other and
+    /// connect.
     @Test
     @Override
     public void testLocalOnlyDoesNotApplyToReplies() {

@@ -17,7 +17,7 @@ public class LocksOfVertxTest extends ClusteredAsynchronousLockTest {
         return MEMBER.manager(cluster);
     }
 
-    /// In place of Vert.x's, which gives a release 10 ms to reach the disk.
+    /// Replaces Vert.x's test, which gives a release only 10 ms to reach the disk.
     @Test
     @Override
     public void testReleaseTwice() {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.UUID;
 
-/// A member in the process of the tests, which are for JUnit 4. All tests of a class share it.
+/// A JUnit 4 rule with an embedded member that all tests of a class share.
 final class MemberRule extends ExternalResource {
     private @Nullable Path directory;
     private @Nullable EmbeddedMember member;
@@ -40,7 +40,7 @@ final class MemberRule extends ExternalResource {
         }
     }
 
-    /// The prefix of a cluster of its own.
+    /// A unique key prefix for a Vert.x cluster.
     static String cluster() {
         return UUID.randomUUID() + "/";
     }

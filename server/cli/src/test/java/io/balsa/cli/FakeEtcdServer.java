@@ -37,8 +37,7 @@ public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoClose
     private long revision = 1;
     private boolean isHolding;
 
-    /// The number of requests that have arrived, and the largest number that waited for an answer
-    /// at the same time.
+    /// The number of requests received, and the maximum number in flight at the same time.
     public final AtomicLong puts = new AtomicLong();
 
     public final AtomicLong ranges = new AtomicLong();
@@ -65,7 +64,7 @@ public final class FakeEtcdServer extends KVGrpc.KVImplBase implements AutoClose
         return endpoint;
     }
 
-    /// Holds back all answers until [#release].
+    /// Holds back all responses until [#release].
     public synchronized void hold() {
         isHolding = true;
     }

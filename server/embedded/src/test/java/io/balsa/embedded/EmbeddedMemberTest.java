@@ -137,7 +137,7 @@ class EmbeddedMemberTest {
 
         member.close();
 
-        Polling.until("the lock is refused", waiting::isDone);
+        Polling.until("the acquisition fails", waiting::isDone);
         assertThat(waiting).isCompletedExceptionally();
         assertThatThrownBy(() -> client.keys().text("a")).isInstanceOf(CallFailure.class);
         assertThat(member.termination()).isCompleted();

@@ -35,7 +35,7 @@ class GuideTest {
         try (var shop = SpringApplication.run(Shop.class, arguments)) {
             shop.getBean(BalsaClient.class).keys().put("a", "1");
 
-            Polling.until("the program leads", shop.getBean(Reports.class)::isLeading);
+            Polling.until("the application is the leader", shop.getBean(Reports.class)::isLeading);
         }
     }
 }

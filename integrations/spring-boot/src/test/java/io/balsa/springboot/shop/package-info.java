@@ -1,4 +1,4 @@
-/// The program of the guides.
+/// The example application of the guides.
 @NullMarked
 package io.balsa.springboot.shop;
 

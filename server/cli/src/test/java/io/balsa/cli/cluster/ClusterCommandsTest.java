@@ -54,7 +54,7 @@ class ClusterCommandsTest {
         assertThat(removed.at("/retired/0").asLong()).isEqualTo(3);
     }
 
-    /// A leader that was just elected has heard of nobody yet.
+    /// A newly elected leader has had no contact with its followers yet.
     @Test
     void considersNoMemberDownRightAfterAnElection() throws Exception {
         var all = TestCluster.endpoints(cluster.three());
@@ -79,7 +79,7 @@ class ClusterCommandsTest {
         TestCluster.await(() -> servers.stream().allMatch(s -> s.state().leader() != null));
     }
 
-    /// Also where others are not there at all, as with the default endpoints.
+    /// Also when other endpoints are unreachable, as with the default endpoints.
     @Test
     void failsFastWithAHintIfTheClusterIsNotBootstrapped() throws Exception {
         var servers = cluster.threeUnbootstrapped();
@@ -149,7 +149,8 @@ class ClusterCommandsTest {
                 "--force");
     }
 
-    /// Does it lead, and has not heard of `member` for so long that commands take that to be down?
+    /// Whether it is the leader, and has had no contact with `member` for so long that commands
+    /// consider it down.
     private static boolean hasLost(Server server, long member) {
         var follower = server.state().followers().get(MemberId.of(member));
         return TestCluster.leads(server)
@@ -195,8 +196,8 @@ class ClusterCommandsTest {
         }
     }
 
-    /// The time is also all that the member has to say anything at all, which may take a busy
-    /// machine longer than it takes to find that nobody leads.
+    /// The timeout also limits the initial status request, which on a busy machine may take longer
+    /// than detecting that there is no leader.
     private static Outcome runUntilReachable(String line) {
         var outcome = run(line + " --timeout 500ms");
         for (var seconds = 2; seconds < 60 && outcome.exitCode() == UNREACHABLE; seconds *= 2) {

@@ -12,7 +12,7 @@ final class OutputReader extends Writer {
         return text.indexOf(words) >= 0;
     }
 
-    /// From now on nobody reads the output.
+    /// Simulates a closed pipe from now on.
     synchronized void leave() {
         isGone = true;
     }

@@ -33,7 +33,7 @@ class ConfigCommandTest {
         assertThat(outcome.out()).isEqualTo(Files.readString(EXAMPLE));
     }
 
-    /// The value behind a # is the default. Files have none.
+    /// A commented-out value is the default. File settings have none.
     @Test
     void theExampleShowsTheDefaultOfEveryKey() throws Exception {
         var all = Files.readString(EXAMPLE);

@@ -15,8 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks that values of any bytes pass through the command unchanged. Runs processes without a
-/// language setting.
+/// Checks that arbitrary bytes pass through the command unchanged. Runs processes in the C locale.
 class BinaryValuesTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
@@ -50,8 +49,8 @@ class BinaryValuesTest {
         assertThat(rejected.out().toStringUtf8()).contains("LC_ALL=C.UTF-8");
     }
 
-    /// @param arguments words of a shell, which can contain any bytes, whatever the language of
-    ///   this process
+    /// @param arguments shell words, which can produce any bytes regardless of this process's
+    ///   locale
     private Ended balsa(byte[] input, String... arguments) throws Exception {
         var line = "exec \"$@\" " + String.join(" ", arguments) + " -e " + endpoint;
         var command = new ArrayList<>(List.of("sh", "-c", line, "sh"));

@@ -238,7 +238,7 @@ class KeyCommandsTest {
                 .isEqualTo("v\n");
     }
 
-    /// It takes connections and never says a word.
+    /// It accepts connections but never responds.
     @Test
     void failsOverWhenAMemberDoesNotRespond() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -143,7 +143,7 @@ class WatchKeysCommandTest {
         }
     }
 
-    /// Of a client that waits for as long as it takes on a busy machine.
+    /// A client with timeouts long enough for a busy machine.
     private static BalsaClient withLongTimeouts(String... endpoints) {
         return BalsaClient.of(
                 ClientOptions.of(endpoints)

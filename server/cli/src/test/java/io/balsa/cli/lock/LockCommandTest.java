@@ -155,7 +155,7 @@ class LockCommandTest {
         return process;
     }
 
-    /// Waits for a line that begins like this.
+    /// Waits for a line with this prefix.
     private static void await(BufferedReader output, String begin) throws Exception {
         var search = new FutureTask<>(() -> output.lines().anyMatch(it -> it.startsWith(begin)));
         Thread.startVirtualThread(search);

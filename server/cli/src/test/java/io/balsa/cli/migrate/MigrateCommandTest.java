@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Moves from a server with etcd's API, which is Balsa here.
-/// `tests/compatibility/etcdctl/migrate.sh` does it with etcd.
+/// Migrates from a server with etcd's API, which is Balsa here.
+/// `tests/compatibility/etcdctl/migrate.sh` uses a real etcd.
 class MigrateCommandTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 

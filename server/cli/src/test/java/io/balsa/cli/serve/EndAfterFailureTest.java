@@ -15,13 +15,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Checks that a member whose disk refuses a write exits with 1, whatever else happens, so that a
-/// supervisor restarts it.
+/// Checks that a member whose disk fails a write always exits with 1, so that a supervisor restarts
+/// it.
 @EnabledOnOs(OS.LINUX)
 class EndAfterFailureTest {
     @TempDir private Path directory;
 
-    /// An unfinished request delays its end by some seconds.
+    /// An unfinished request delays the shutdown by a few seconds.
     @Test
     void exitsWithOneEvenAfterSigterm() throws Exception {
         try (var member = start()) {
@@ -37,7 +37,7 @@ class EndAfterFailureTest {
         }
     }
 
-    /// Nobody reads the log any more, so every thread that wants to log something blocks.
+    /// The log is no longer read, so every thread that logs blocks.
     @Test
     void exitsEvenIfTheShutdownHangs() throws Exception {
         try (var member = start()) {
@@ -63,14 +63,14 @@ class EndAfterFailureTest {
                 "cluster.bootstrap=true");
     }
 
-    /// The process may no longer write to any file, and notices it with the next write.
+    /// Makes all file writes of the process fail, and triggers one.
     private static Socket loseTheDisk(ServeProcess member, String client) throws Exception {
         var limit = new ProcessBuilder("prlimit", "--pid", "" + member.id(), "--fsize=1");
         assertThat(limit.inheritIO().start().waitFor()).isZero();
         return post(client, "value");
     }
 
-    /// Begins to store a value of five bytes, and does not wait for the answer.
+    /// Starts a put of a five-byte value, without waiting for the response.
     private static Socket post(String client, String bytes) throws Exception {
         var colon = client.lastIndexOf(':');
         var port = Integer.parseInt(client.substring(colon + 1));

@@ -109,7 +109,7 @@ final class ServeProcess implements AutoCloseable {
                 wait();
             }
         }
-        fill(filler); // What was read before the last line was looked at has left room.
+        fill(filler); // Reading up to the last line freed some space in the pipe.
     }
 
     private void fill(Path filler) throws IOException, InterruptedException {
@@ -125,12 +125,12 @@ final class ServeProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /// Asks the process to end (SIGTERM).
+    /// Sends SIGTERM.
     void sendSigterm() {
         process.destroy();
     }
 
-    /// Asks the process to end, and returns its whole output.
+    /// Sends SIGTERM, and returns the whole output.
     List<String> terminate() throws InterruptedException {
         sendSigterm();
         return all();
@@ -141,7 +141,7 @@ final class ServeProcess implements AutoCloseable {
         var deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (!hasEnded) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("it does not end: " + lines);
+                throw new AssertionError("the process did not exit: " + lines);
             }
             SECONDS.timedWait(this, 1);
         }

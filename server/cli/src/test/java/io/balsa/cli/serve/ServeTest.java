@@ -24,8 +24,8 @@ class ServeTest {
 
     @TempDir private Path directory;
 
-    /// Includes lines of libraries, such as the warning that no trace collector answers. The
-    /// certificates and the token are checked before logging is configured.
+    /// Includes lines from libraries, such as the warning that the trace collector is unreachable.
+    /// The certificates and the token are checked before logging is configured.
     @Test
     void logsOneJsonObjectOnEachLine() throws Exception {
         var authority = TestAuthority.named("ours");
@@ -58,8 +58,7 @@ class ServeTest {
         }
     }
 
-    /// The clusters stay apart: the member that leads continues, and the other never finds a
-    /// majority.
+    /// The clusters stay separate: the leader continues, and the other member never gets a quorum.
     @Test
     void membersOfDifferentClustersRejectEachOther() throws Exception {
         try (var one = alone("a", "--node-id", "1")) {

@@ -28,7 +28,7 @@ import java.util.Map;
 class QuarkusGuideTest {
     private static final Path SOURCES = Path.of("src/test/java/io/balsa/embedded/shop");
 
-    /// In place of `application.properties`. The container makes a subclass of it.
+    /// Replaces `application.properties`. The container subclasses it.
     static class Settings implements Extension {
         private final Map<String, String> values;
 
@@ -95,7 +95,7 @@ class QuarkusGuideTest {
             assertThat(application.select(Reports.class).get().write("8 sold")).isTrue();
         }
 
-        // The program has stopped its member, so another one can use the folder.
+        // The application has stopped its member, so another one can use the directory.
         try (var member = EmbeddedMember.start(directory)) {
             assertThat(member.client().keys().text("report/latest")).contains("8 sold");
         }
