@@ -52,8 +52,9 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
         } catch (CertificateException invalid) {
             throw rejected(
                     files,
-                    ("it does not verify against %s (%s). Use a certificate from a CA"
-                                    + " in that file, or first add its CA to that file on all members")
+                    ("it does not verify against %s (%s). Use a certificate"
+                                    + " from a CA in that file, or first add its CA to that"
+                                    + " file on all members")
                             .formatted(files.file(Part.AUTHORITIES), reason(invalid)),
                     invalid);
         }

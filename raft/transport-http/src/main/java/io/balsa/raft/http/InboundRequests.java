@@ -81,9 +81,9 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
         if (traffic == null) {
             reject(
                     HttpResponseStatus.NOT_FOUND,
-                    ("a request to %s: this is the peer port, which serves only"
-                                    + " /raft/vote, /raft/append and /raft/snapshot; clients use the"
-                                    + " client port")
+                    ("a request to %s: this is the peer port, which serves"
+                                    + " only /raft/vote, /raft/append and /raft/snapshot;"
+                                    + " clients use the client port")
                             .formatted(request.uri()));
         } else if (!request.method().equals(HttpMethod.POST)) {
             reject(

@@ -121,10 +121,10 @@ final class AppliedState<R> {
             throw e; // Not caused by the command.
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(
-                    ("the state machine threw %s while applying entry %d (term %d)."
-                                    + " Every member has this entry and will stop at it, now and on"
-                                    + " every restart: on all members, change apply to return an error"
-                                    + " result for such a command")
+                    ("the state machine threw %s while applying entry %d (term"
+                                    + " %d). Every member has this entry and will stop at it,"
+                                    + " now and on every restart: on all members, change apply"
+                                    + " to return an error result for such a command")
                             .formatted(e, id.index(), id.term()),
                     e);
         }

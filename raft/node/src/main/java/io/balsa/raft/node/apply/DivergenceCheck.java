@@ -136,9 +136,9 @@ public final class DivergenceCheck {
         checkpoint.others().put(from, theirs);
         if (isOutvoted(checkpoint, membership)) {
             throw new DivergedException(
-                    ("it has diverged from its group: %s. Its data is invalid and will"
-                                    + " not be used again. Remove this member, and add a new one with a"
-                                    + " new id and an empty data directory")
+                    ("it has diverged from its group: %s. Its data is invalid"
+                                    + " and will not be used again. Remove this member, and add"
+                                    + " a new one with a new id and an empty data directory")
                             .formatted(differences(checkpoint)));
         }
         if (isNew) {

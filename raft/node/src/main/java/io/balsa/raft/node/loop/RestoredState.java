@@ -99,10 +99,10 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkBallot() throws CorruptLogException {
             if (ballot.term() > Ballot.TERM_MAX) {
                 throw new CorruptLogException(
-                        ("the ballot has term %d, which elections cannot have reached: a"
-                                        + " non-member forced this term on the member. Configure TLS or a"
-                                        + " shared secret on all members, and replace this member with one"
-                                        + " that has a new id")
+                        ("the ballot has term %d, which elections cannot have"
+                                        + " reached: a non-member forced this term on the member."
+                                        + " Configure TLS or a shared secret on all members, and"
+                                        + " replace this member with one that has a new id")
                                 .formatted(ballot.term()));
             }
             var last = log.lastEntry();
@@ -118,9 +118,9 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             var base = log.previous();
             if (base.index() > snapshot.index()) {
                 throw new CorruptLogException(
-                        ("the log starts after entry %s, but no snapshot covers that"
-                                        + " entry: restore the snapshots, or re-add the member with a new"
-                                        + " id")
+                        ("the log starts after entry %s, but no snapshot covers"
+                                        + " that entry: restore the snapshots, or re-add the member"
+                                        + " with a new id")
                                 .formatted(base));
             }
             if (contradict(base, snapshot)) {
@@ -136,8 +136,9 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkCovered() throws CorruptLogException {
             if (contradict(applied, snapshot)) {
                 throw corruption(
-                        ("the state machine has applied entry %s, but the newest snapshot"
-                                        + " ends with entry %s: they cannot both have been committed")
+                        ("the state machine has applied entry %s, but the newest"
+                                        + " snapshot ends with entry %s: they cannot both have been"
+                                        + " committed")
                                 .formatted(applied, snapshot),
                         MACHINE_REMEDY);
             }
@@ -155,9 +156,9 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             }
             if (!holds(log, snapshot)) {
                 throw corruption(
-                        ("the state machine has applied entry %s, which the log holds, but"
-                                        + " the newest snapshot ends with entry %s, which the log does not"
-                                        + " hold")
+                        ("the state machine has applied entry %s, which the log"
+                                        + " holds, but the newest snapshot ends with entry %s,"
+                                        + " which the log does not hold")
                                 .formatted(applied, snapshot),
                         MACHINE_REMEDY);
             }

@@ -85,7 +85,7 @@ class ApplierTest {
         var known = expect(new EntryId(1, 1));
         var behind = expect(new EntryId(1, 2));
         var read = new CompletableFuture<String>();
-        applier.ask(
+        applier.read(
                 2, List.of(new PendingRequest.Read<>(() -> "read", read, Long.MAX_VALUE, null)));
 
         applier.end(1);

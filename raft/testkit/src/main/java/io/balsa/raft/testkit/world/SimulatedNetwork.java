@@ -88,7 +88,8 @@ public final class SimulatedNetwork {
 
     void send(SimulatedLink from, MemberId to, PeerMessage message) {
         check(
-                !(message instanceof PeerMessage.Protocol protocol) || protocol.isWhole(),
+                !(message instanceof PeerMessage.Protocol protocol)
+                        || protocol.hasMatchingEntries(),
                 "a message leaves with the entries that it names");
         traffic.onSent(from.member(), to, message);
         var fingerprint = Fingerprint.mix(Fingerprint.of(message), from.member().value());
