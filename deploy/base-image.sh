@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Makes the two images that deploy/Dockerfile starts from, out of Debian's packages and the JDK of
-# this machine, for where no image can be pulled:
+# Builds the two base images of deploy/Dockerfile from Debian's packages and the local JDK, for
+# machines that cannot pull images:
 #
-#   localhost/balsa-base:local   Debian's smallest system
+#   localhost/balsa-base:local   a minimal Debian system
 #   localhost/balsa-jdk:25       the same with a JDK 25
 #
 # Needs root, debootstrap and podman (Debian: apt install debootstrap podman buildah runc), and a
 # JDK 25.
 #
-# SUITE    of Debian; bookworm when not given
-# MIRROR   where debootstrap gets it from
-# PODMAN   what imports and builds, as "podman --runtime runc"; podman when not given
+# SUITE    the Debian release (default: bookworm)
+# MIRROR   the Debian mirror for debootstrap
+# PODMAN   the podman command, such as "podman --runtime runc" (default: podman)
 set -euo pipefail
 # shellcheck source=scripts/jdk.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../scripts/jdk.sh"
@@ -32,22 +32,22 @@ done
 [ "$(id -u)" = 0 ] || fail 'debootstrap needs root.'
 jdk=$(find_jdk)
 
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
+work_dir=$(mktemp -d)
+trap 'rm -rf "$work_dir"' EXIT
 
 echo "Fetching Debian $suite …"
-debootstrap --variant=minbase "$suite" "$folder/system" "$mirror" >"$folder/log" 2>&1 || {
-  tail -20 "$folder/log" >&2
-  fail 'debootstrap failed; what it said stands above.'
+debootstrap --variant=minbase "$suite" "$work_dir/system" "$mirror" >"$work_dir/log" 2>&1 || {
+  tail -20 "$work_dir/log" >&2
+  fail 'debootstrap failed; see its output above.'
 }
-rm -rf "$folder"/system/var/cache/apt/archives/*.deb "$folder"/system/var/lib/apt/lists/* \
-  "$folder"/system/usr/share/doc/* "$folder"/system/usr/share/man/* "$folder"/system/usr/share/locale/*
-tar -C "$folder/system" --numeric-owner -c . | "${podman[@]}" import --quiet - "$base" >/dev/null
-echo "made $base"
+rm -rf "$work_dir"/system/var/cache/apt/archives/*.deb "$work_dir"/system/var/lib/apt/lists/* \
+  "$work_dir"/system/usr/share/doc/* "$work_dir"/system/usr/share/man/* "$work_dir"/system/usr/share/locale/*
+tar -C "$work_dir/system" --numeric-owner -c . | "${podman[@]}" import --quiet - "$base" >/dev/null
+echo "built $base"
 
-mkdir "$folder/jdk"
-# Distributions keep parts of it elsewhere, such as its certificates.
-cp -RL --preserve=mode "$jdk" "$folder/jdk/jdk"
-printf 'FROM %s\nCOPY jdk /opt/jdk\nENV JAVA_HOME=/opt/jdk\n' "$base" >"$folder/jdk/Dockerfile"
-"${podman[@]}" build --quiet -t "$with_jdk" "$folder/jdk" >/dev/null
-echo "made $with_jdk"
+mkdir "$work_dir/jdk"
+# Follows links: distributions keep parts of the JDK elsewhere, such as its certificates.
+cp -RL --preserve=mode "$jdk" "$work_dir/jdk/jdk"
+printf 'FROM %s\nCOPY jdk /opt/jdk\nENV JAVA_HOME=/opt/jdk\n' "$base" >"$work_dir/jdk/Dockerfile"
+"${podman[@]}" build --quiet -t "$with_jdk" "$work_dir/jdk" >/dev/null
+echo "built $with_jdk"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The failover scenario (failover.sh) with processes on this machine: the leader is killed where it
-# stands, and started again on its data.
+# The failover scenario (failover.sh) with local processes: the leader is killed with SIGKILL, and
+# restarted on its data.
 #
-# Ends with 0 when every check passed, and stops what it started in any case. What it can be told by
-# variables stands at the top of failover.sh and cluster.sh.
+# Exits with 0 if every check passes, and always stops what it started. failover.sh and cluster.sh
+# list the environment variables.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/failover.sh"
@@ -14,7 +14,7 @@ start_node() {
   start "$1" "${options[@]}"
 }
 
-end_node() {
+stop_node() {
   kill_member "$1"
 }
 

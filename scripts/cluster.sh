@@ -1,44 +1,43 @@
 # shellcheck shell=bash
-# Members on this machine as processes, requests to them, and checks of what they answer: sourced by
-# the scripts beside it. Needs bash 3.2 or newer, curl, grep and sed.
+# Starts members as local processes, sends requests to them, and checks the responses. Sourced by
+# the other scripts. Needs bash 3.2 or newer, curl, grep and sed.
 #
-# BALSA             what starts a member; ./balsa of this source tree when not given
-# CLIENT_PORTS      one for each member, as "21001 21002 21003"; some of PORTS when not given
-# PEER_PORTS        likewise, where members reach each other
-# PORTS             ports that nobody else is given; some that no other script has when not given
-# DEADLINE_SECONDS  how long anything may take that is waited for; 60 when not given
+# BALSA             the launcher (default: ./balsa of this source tree)
+# CLIENT_PORTS      one client port per member, as "21001 21002 21003" (default: from PORTS)
+# PEER_PORTS        one peer port per member (default: from PORTS)
+# PORTS             ports reserved for this script (default: a range that no other script holds)
+# DEADLINE_SECONDS  the timeout of each wait (default: 60)
 
 members=3
 host=127.0.0.1
-# https when the client ports use TLS. CURL_CA_BUNDLE then names the authority.
+# https when the client ports use TLS. CURL_CA_BUNDLE then names the CA certificate.
 scheme=http
 balsa=${BALSA:-$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)/balsa}
 deadline_seconds=${DEADLINE_SECONDS:-60}
-# Longer than the server takes over anything before it answers.
-answer_seconds_max=70
-# Likewise, over what is asked again and again; whoever listens there may be somebody else.
-look_answer_seconds_max=15
-look_seconds=0.1
+# Longer than any request timeout of the server.
+request_seconds_max=70
+# The timeout of a poll. Another process may be listening on the port.
+poll_request_seconds_max=15
+poll_seconds=0.1
 
-# Ports for scripts: behind those that tests give each other (FreePorts), and below those that
-# systems give to connections by themselves.
+# Ports for scripts: above those that tests use (FreePorts), and below the ephemeral range.
 first_port=32000
 ports_per_script=32
 scripts_max=24
 
-folder=
+work_dir=
 leader=
 pids=()
 client_ports=()
 peer_ports=()
-# Those that no member has had yet, and the link that says whose they are.
+# The unused ports, and the symbolic link that reserves them.
 ports=()
 claim=
 passed=0
 failed=0
-# Of the last request.
+# The result of the last request.
 status=
-answer=
+response=
 
 step() {
   printf '\n== %s\n' "$1"
@@ -49,40 +48,39 @@ ok() {
   printf '   ok    %s\n' "$1"
 }
 
-# A check that failed: the script goes on, and ends with 1.
-wrong() {
+# Records a failed check. The script continues, and exits with 1.
+fail() {
   failed=$((failed + 1))
-  printf '   WRONG %s\n' "$1"
+  printf '   FAIL  %s\n' "$1"
 }
 
-# What makes it useless to go on.
-give_up() {
-  wrong "$1"
+# Records a failed check, and exits.
+abort() {
+  fail "$1"
   exit 1
 }
 
-# --- from the start to the end
+# --- setup and teardown
 
-# Takes the ports that were given, or free ones, and sees to it that nothing outlives the script.
+# Allocates ports, and ensures that no member outlives the script.
 begin() {
   begin_checks
   take_ports
-  # The members read from this pipe, and end when nobody can write to it any more: so they end
-  # with the script even when it is killed.
-  mkfifo "$folder/lifeline"
-  exec 9<>"$folder/lifeline"
-  printf 'Members by %s, ' "$("$balsa" --version 9>&-)"
-  printf 'with data and logs in %s\n' "$folder"
+  # Members exit when this pipe has no writer left, so they stop even if the script is killed.
+  mkfifo "$work_dir/lifeline"
+  exec 9<>"$work_dir/lifeline"
+  printf 'Using %s, ' "$("$balsa" --version 9>&-)"
+  printf 'with data and logs in %s\n' "$work_dir"
 }
 
-# What every script begins with, wherever its members run: a folder, and a true end.
+# The setup for any kind of member: a temporary directory, and the exit handler.
 begin_checks() {
   command -v curl >/dev/null || {
     echo "This script needs curl: install it (Debian: apt install curl)." >&2
     exit 2
   }
   [[ $deadline_seconds =~ ^[1-9][0-9]*$ ]] || usage "DEADLINE_SECONDS is not a number of seconds"
-  folder=$(mktemp -d "${TMPDIR:-/tmp}/balsa-cluster.XXXXXX")
+  work_dir=$(mktemp -d "${TMPDIR:-/tmp}/balsa-cluster.XXXXXX")
   trap finish EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
@@ -100,14 +98,14 @@ take_ports() {
   peer_ports=(0 "${given[@]}")
 }
 
-# Takes ports that no other script has until this one ends. A link names the process they belong to.
+# Reserves a port range until this script exits. A symbolic link names the owning process.
 claim_ports() {
   local slot link first
   for ((slot = 0; slot < scripts_max; slot++)); do
     link=/tmp/balsa-ports-$slot
-    # The second link keeps others from clearing away what somebody has just taken.
-    if is_left_behind "$link" && ln -s "$$" "$link-clearing" 2>/dev/null; then
-      ! is_left_behind "$link" || rm -f "$link"
+    # The second link is a lock, so that a reservation that was just made is not removed as stale.
+    if is_stale "$link" && ln -s "$$" "$link-clearing" 2>/dev/null; then
+      ! is_stale "$link" || rm -f "$link"
       rm -f "$link-clearing"
     fi
     if ln -s "$$" "$link" 2>/dev/null; then
@@ -117,11 +115,11 @@ claim_ports() {
       return
     fi
   done
-  usage "$scripts_max other scripts have all ports: see /tmp/balsa-ports-*"
+  usage "$scripts_max other scripts hold all port ranges: see /tmp/balsa-ports-*"
 }
 
-# Has the process ended that a link names?
-is_left_behind() {
+# Succeeds if the process that a link names has exited.
+is_stale() {
   local owner
   owner=$(readlink "$1") && ! kill -0 "$owner" 2>/dev/null
 }
@@ -135,14 +133,14 @@ take_free_ports() {
   done
 }
 
-# Sets `port` to one that no member has had.
+# Sets `port` to an unused port.
 take_port() {
   while [ "${#ports[@]}" -gt 0 ]; do
     port=${ports[0]}
     ports=("${ports[@]:1}")
     is_taken "$port" || return 0
   done
-  give_up 'no port is left'
+  abort 'no port is left'
 }
 
 usage() {
@@ -153,15 +151,15 @@ usage() {
 require_ports() {
   local name=$1
   shift
-  [ $# -eq "$members" ] || usage "$name must name $members ports, and names $#"
+  [ $# -eq "$members" ] || usage "$name must list $members ports, not $#"
 }
 
 is_taken() {
   (exec 3<>"/dev/tcp/$host/$1") 2>/dev/null
 }
 
-# The end, whatever led to it: says how it went, and stops what was started. Scripts with an end of their
-# own pass the exit code on.
+# The exit handler: stops what was started, and prints the verdict. Scripts with a handler of their
+# own pass the exit code.
 finish() {
   local result=${1:-$?}
   trap - EXIT INT TERM HUP
@@ -169,64 +167,64 @@ finish() {
   stop_all
   [ -z "$claim" ] || rm -f "$claim"
   if [ "$failed" -eq 0 ] && [ "$result" -eq 0 ]; then
-    rm -rf "$folder"
+    rm -rf "$work_dir"
     printf '\nPASSED: %s checks passed, 0 failed\n' "$passed"
     exit 0
   fi
   if [ "$failed" -eq 0 ] && [ "$result" -gt 128 ]; then
-    rm -rf "$folder"
-    printf '\nSTOPPED: %s checks passed until then, 0 failed\n' "$passed"
+    rm -rf "$work_dir"
+    printf '\nSTOPPED: %s checks passed so far, 0 failed\n' "$passed"
     exit "$result"
   fi
   printf '\nFAILED: %s checks passed, %s failed; data and logs are in %s\n' \
-    "$passed" "$failed" "$folder"
+    "$passed" "$failed" "$work_dir"
   [ "$result" -ne 0 ] || result=1
   exit "$result"
 }
 
-# What helps to find out why a check failed.
+# Prints diagnostics after a failed check.
 explain() {
   print_logs
 }
 
 print_logs() {
   local log
-  for log in "$folder"/*.log; do
+  for log in "$work_dir"/*.log; do
     [ -e "$log" ] || continue
     printf '\n-- %s\n' "$log"
     cat "$log"
   done
 }
 
-# The end of a member's log on one line, without stack traces.
-last_words() {
-  [ ! -e "$folder/member-$1.log" ] ||
-    grep -v '^[[:space:]]*at ' "$folder/member-$1.log" | tail -n 3 | cut -c 1-300 | tr '\n' ' '
+# The last lines of a member's log on one line, without stack traces.
+log_tail() {
+  [ ! -e "$work_dir/member-$1.log" ] ||
+    grep -v '^[[:space:]]*at ' "$work_dir/member-$1.log" | tail -n 3 | cut -c 1-300 | tr '\n' ' '
 }
 
 # --- members
 
-# Starts a member, with further options of `balsa serve` after its id.
+# Starts a member: start ID [OPTION OF balsa serve...]
 start() {
   local id=$1
   shift
   "$balsa" serve --node-id "$id" --listen-addr "$(peer "$id")" \
-    --http-port "${client_ports[$id]}" --data-dir "$folder/member-$id" --exit-on-stdin-eof "$@" \
-    <"$folder/lifeline" >>"$folder/member-$id.log" 2>&1 9>&- &
+    --http-port "${client_ports[$id]}" --data-dir "$work_dir/member-$id" --exit-on-stdin-eof "$@" \
+    <"$work_dir/lifeline" >>"$work_dir/member-$id.log" 2>&1 9>&- &
   pids[id]=$!
-  printf '   started member %s: clients at %s, members at %s, process %s\n' \
+  printf '   started member %s: clients at %s, peers at %s, process %s\n' \
     "$id" "$(client "$id")" "$(peer "$id")" "${pids[$id]}"
 }
 
-# Starts one of the three that found a group, with further options: start_founder ID [OPTION...]
-start_founder() {
-  local id=$1 founds=false
+# Starts one of the three initial members: start_initial ID [OPTION...]
+start_initial() {
+  local id=$1 bootstraps=false
   shift
-  [ "$id" != 1 ] || founds=true
-  start "$id" --set "cluster.peers=$(others "$id" 1 2 3)" --set "cluster.bootstrap=$founds" "$@"
+  [ "$id" != 1 ] || bootstraps=true
+  start "$id" --set "cluster.peers=$(others "$id" 1 2 3)" --set "cluster.bootstrap=$bootstraps" "$@"
 }
 
-# The members among these but for the first, with their addresses: others ID MEMBER...
+# The peer list of these members without the first: others ID MEMBER...
 others() {
   local self=$1 id all=()
   shift
@@ -248,7 +246,7 @@ is_running() {
   kill -0 "${pids[$1]}" 2>/dev/null
 }
 
-# Kills a member where it stands.
+# Kills a member with SIGKILL.
 kill_member() {
   kill -9 "${pids[$1]}"
   wait "${pids[$1]}" 2>/dev/null || true
@@ -256,7 +254,7 @@ kill_member() {
   printf '   killed member %s\n' "$1"
 }
 
-# Asks those that still run to end, and kills what has not ended in time.
+# Sends SIGTERM to all members, and kills those that do not exit in time.
 stop_all() {
   local id until=$((SECONDS + deadline_seconds))
   for id in ${pids[@]+"${!pids[@]}"}; do
@@ -264,7 +262,7 @@ stop_all() {
   done
   for id in ${pids[@]+"${!pids[@]}"}; do
     while is_running "$id" && [ "$SECONDS" -lt "$until" ]; do
-      sleep "$look_seconds"
+      sleep "$poll_seconds"
     done
     kill -9 "${pids[$id]}" 2>/dev/null || true
     wait "${pids[$id]}" 2>/dev/null || true
@@ -273,90 +271,90 @@ stop_all() {
 
 # --- requests
 
-# Sends a request to a member, and sets `status` and `answer`: ask ID PATH [curl's options]
-ask() {
+# Sends a request to a member, and sets `status` and `response`: request ID PATH [curl's options]
+request() {
   local url
   url=$scheme://$(client "$1")$2
   shift 2
-  if answer=$(curl --silent --show-error --noproxy '*' --max-time "$answer_seconds_max" \
+  if response=$(curl --silent --show-error --noproxy '*' --max-time "$request_seconds_max" \
     --write-out '\n%{http_code}' "$@" "$url" 2>&1 9>&-); then
-    status=${answer##*$'\n'}
-    answer=${answer%$'\n'*}
+    status=${response##*$'\n'}
+    response=${response%$'\n'*}
   else
     status=none
   fi
 }
 
-# Sends JSON, and shows it and its answer: post ID PATH BODY
+# Sends JSON, and prints request and response: post ID PATH BODY
 post() {
   printf '   POST %s%s %s\n' "$(client "$1")" "$2" "$3"
-  ask "$1" "$2" --data "$3"
-  printf '     -> %s %s\n' "$status" "$answer"
+  request "$1" "$2" --data "$3"
+  printf '     -> %s %s\n' "$status" "$response"
 }
 
-# Gets a resource, and shows the answer: fetch ID PATH [curl's options]
+# Sends a GET, and prints the response: fetch ID PATH [curl's options]
 fetch() {
   printf '   GET %s%s\n' "$(client "$1")" "$2"
-  ask "$@"
-  printf '     -> %s %s\n' "$status" "$answer"
+  request "$@"
+  printf '     -> %s %s\n' "$status" "$response"
 }
 
-# The first value of a field of the last answer, a number or a text without quotes in it.
+# The value of a field in the last response: a number, or a string that contains no quotes.
 field() {
-  sed -n 's/.*"'"$1"'":"\{0,1\}\([^",}]*\).*/\1/p' <<<"$answer"
+  sed -n 's/.*"'"$1"'":"\{0,1\}\([^",}]*\).*/\1/p' <<<"$response"
 }
 
 # --- checks
 
-# The last answer was exactly this: expect STATUS ANSWER
+# The last response was exactly this: expect STATUS BODY
 expect() {
-  if [ "$status" = "$1" ] && [ "$answer" = "$2" ]; then
-    ok "is $1 $2"
+  if [ "$status" = "$1" ] && [ "$response" = "$2" ]; then
+    ok "got $1 $2"
   else
-    wrong "is $status $answer, and should be $1 $2"
+    fail "expected $1 $2, got $status $response"
   fi
 }
 
-# The last answer matches an extended regular expression: expect_like STATUS PATTERN
+# The last response matches an extended regular expression: expect_like STATUS PATTERN
 expect_like() {
-  if [ "$status" = "$1" ] && [[ $answer =~ $2 ]]; then
-    ok "is $1 and has $2"
+  if [ "$status" = "$1" ] && [[ $response =~ $2 ]]; then
+    ok "got $1 matching $2"
   else
-    wrong "is $status $answer, and should be $1 and match $2"
+    fail "expected $1 matching $2, got $status $response"
   fi
 }
 
-# Looks until a command succeeds, and gives up when it does not in time: await WHAT COMMAND...
+# Polls until a command succeeds, and aborts on timeout: await WHAT COMMAND...
 await() {
   local what=$1 until=$((SECONDS + deadline_seconds)) id
   shift
   until "$@"; do
     for id in "${!pids[@]}"; do
-      is_running "$id" || give_up \
-        "member $id has ended while this was waited for: $what; its last words: $(last_words "$id")"
+      is_running "$id" || abort \
+        "member $id exited while waiting for: $what; its log ends with: $(log_tail "$id")"
     done
     [ "$SECONDS" -lt "$until" ] ||
-      give_up "not within $deadline_seconds s: $what; the last answer: $status $answer"
-    sleep "$look_seconds"
+      abort "timed out after $deadline_seconds s waiting for: $what; last response: $status $response"
+    sleep "$poll_seconds"
   done
   ok "$what"
 }
 
-# A condition for await: answers ID PATH STATUS PATTERN [curl's options]
-answers() {
+# A condition for await: responds ID PATH STATUS PATTERN [curl's options]
+responds() {
   local id=$1 path=$2 wanted=$3 pattern=$4
   shift 4
-  ask "$id" "$path" --max-time "$look_answer_seconds_max" "$@"
-  [ "$status" = "$wanted" ] && [[ $answer =~ $pattern ]]
+  request "$id" "$path" --max-time "$poll_request_seconds_max" "$@"
+  [ "$status" = "$wanted" ] && [[ $response =~ $pattern ]]
 }
 
-# --- a group
+# --- the cluster
 
-# Sets `leader` to the one member that all that run follow, in one term: a condition for await.
+# Sets `leader` if all running members follow one leader in one term: a condition for await.
 agree_on_a_leader() {
   local id found_leader='' found_term='' led term
   for id in "${!pids[@]}"; do
-    answers "$id" /state 200 '"current_leader":[0-9]' || return 1
+    responds "$id" /state 200 '"current_leader":[0-9]' || return 1
     led=$(field current_leader)
     term=$(field current_term)
     [ "${found_leader:-$led} ${found_term:-$term}" = "$led $term" ] || return 1
@@ -367,11 +365,11 @@ agree_on_a_leader() {
   leader=$found_leader
 }
 
-# Sets `leader` to a member that says that it leads: a condition for await.
+# Sets `leader` to a member that reports the leader role: a condition for await.
 find_leader() {
   local id
   for id in "${!pids[@]}"; do
-    if answers "$id" /state 200 '"role":"Leader"'; then
+    if responds "$id" /state 200 '"role":"Leader"'; then
       leader=$id
       return 0
     fi
@@ -379,16 +377,16 @@ find_leader() {
   return 1
 }
 
-# Sends what may be sent twice, and again as long as the group is between two leaders: insist
-# ID PATH BODY, where `leader` as the id stands for whoever leads at the moment.
-insist() {
+# Sends an idempotent request, and retries it during a leader change: post_with_retry ID PATH BODY.
+# The id `leader` means the current leader.
+post_with_retry() {
   local to=$1 until=$((SECONDS + deadline_seconds))
   while true; do
     if [ "$1" != leader ] || { find_leader && to=$leader; }; then
       post "$to" "$2" "$3"
-      [[ $answer =~ ForwardToLeader|LeaderChanged|LeaderLost|TimedOut ]] || return 0
+      [[ $response =~ ForwardToLeader|LeaderChanged|LeaderLost|TimedOut ]] || return 0
     fi
-    [ "$SECONDS" -lt "$until" ] || give_up "not within $deadline_seconds s: an answer to $2"
-    sleep "$look_seconds"
+    [ "$SECONDS" -lt "$until" ] || abort "timed out after $deadline_seconds s retrying $2"
+    sleep "$poll_seconds"
   done
 }

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# The failover scenario (failover.sh) with containers: those of deploy/compose, where the leader's is
-# killed and started again on its volume.
+# The failover scenario (failover.sh) with the containers of deploy/compose: the leader's container
+# is killed, and restarted on its volume.
 #
-# Ends with 0 when every check passed, and leaves no container, network or volume behind in any case.
+# Exits with 0 if every check passes, and always removes its containers, network and volumes.
 #
-# BALSA_IMAGE   the image; balsa:local when not given. How it is made stands in deploy/Dockerfile.
-# ENGINE        podman or docker; the one that works here when not given
-# OCI_RUNTIME   for podman, where its own does not work: runc, say
+# BALSA_IMAGE   the image (default: balsa:local); deploy/Dockerfile explains how to build it
+# ENGINE        podman or docker (default: the one that is available)
+# OCI_RUNTIME   overrides podman's runtime, for example with runc
 #
-# What else it can be told stands at the top of failover.sh and cluster.sh.
+# failover.sh and cluster.sh list further environment variables.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/failover.sh"
@@ -31,19 +31,19 @@ find_engine() {
     compose=(podman-compose)
     choose_runtime
   else
-    give_up 'no container engine: install podman and podman-compose, or docker with compose'
+    abort 'no container engine: install podman and podman-compose, or docker with compose'
   fi
   compose+=(-p "$project" -f "$deploy/compose.yaml" -f "$deploy/failover.yaml")
   "${engine[@]}" image inspect "$image" >/dev/null 2>&1 ||
-    give_up "there is no image $image: deploy/Dockerfile says how to make it"
+    abort "there is no image $image: deploy/Dockerfile explains how to build it"
 }
 
 is_wanted() {
   [ "${ENGINE:-$1}" = "$1" ]
 }
 
-# Told in a file, because compose does not pass it to everything that it calls: the runtime, and
-# limits that podman may set even where it may not exceed those of this machine.
+# Sets podman's runtime, and ulimits that do not exceed this machine's. They go into a file, because
+# compose does not pass options to every podman command.
 choose_runtime() {
   local files processes
   files=$(limit "$(ulimit -Hn)" 16384)
@@ -52,18 +52,18 @@ choose_runtime() {
     printf '[containers]\ndefault_ulimits = ["nofile=%s:%s","nproc=%s:%s"]\n' \
       "$files" "$files" "$processes" "$processes"
     [ -z "${OCI_RUNTIME-}" ] || printf '[engine]\nruntime = "%s"\n' "$OCI_RUNTIME"
-  } >"$folder/containers.conf"
-  export CONTAINERS_CONF=$folder/containers.conf
+  } >"$work_dir/containers.conf"
+  export CONTAINERS_CONF=$work_dir/containers.conf
 }
 
-# The first, but no more than the second.
+# Prints the smaller of two limits.
 limit() {
   if [ "$1" != unlimited ] && [ "$1" -lt "$2" ]; then echo "$1"; else echo "$2"; fi
 }
 
 compose() {
-  "${compose[@]}" "$@" >>"$folder/compose.log" 2>&1 9>&- ||
-    give_up "compose $* failed; what it said is in $folder/compose.log"
+  "${compose[@]}" "$@" >>"$work_dir/compose.log" 2>&1 9>&- ||
+    abort "compose $* failed; see $work_dir/compose.log"
 }
 
 # --- nodes
@@ -72,16 +72,16 @@ client() {
   echo "127.0.0.1:${client_ports[$1]}"
 }
 
-# The first time, all are created: one alone would take those with it that it does not depend on.
+# The first call creates all containers: creating one at a time would also affect the others.
 start_node() {
   if [ "${#containers[@]}" -eq 0 ]; then
     compose up -d
     for id in "${ids[@]}"; do
       containers[id]=$(container "$(node "$id")")
-      [ -n "${containers[id]}" ] || give_up "compose made no container for $(node "$id")"
+      [ -n "${containers[id]}" ] || abort "compose created no container for $(node "$id")"
     done
   elif [ -z "${pids[$1]-}" ]; then
-    "${engine[@]}" start "${containers[$1]}" >>"$folder/compose.log" 2>&1 || true
+    "${engine[@]}" start "${containers[$1]}" >>"$work_dir/compose.log" 2>&1 || true
   fi
   pids[$1]=${containers[$1]}
   printf '   started %s: clients at %s, container %.12s\n' "$(node "$1")" "$(client "$1")" \
@@ -94,8 +94,8 @@ container() {
     --filter "label=com.docker.compose.project=$project"
 }
 
-end_node() {
-  "${engine[@]}" kill "${containers[$1]}" >>"$folder/compose.log" 2>&1
+stop_node() {
+  "${engine[@]}" kill "${containers[$1]}" >>"$work_dir/compose.log" 2>&1
   unset "pids[$1]"
   printf '   killed %s\n' "$(node "$1")"
 }
@@ -106,8 +106,8 @@ is_running() {
 
 stop_all() {
   [ "${#compose[@]}" -gt 0 ] || return 0
-  "${compose[@]}" down --volumes --timeout 1 >>"$folder/compose.log" 2>&1 ||
-    wrong "compose down failed; what it said is in $folder/compose.log"
+  "${compose[@]}" down --volumes --timeout 1 >>"$work_dir/compose.log" 2>&1 ||
+    fail "compose down failed; see $work_dir/compose.log"
   # podman-compose leaves it.
   "${engine[@]}" network rm "${project}_default" >/dev/null 2>&1 || true
 }
@@ -126,5 +126,5 @@ find_engine
 export BALSA_IMAGE=$image
 export CLIENT_PORT_0=${client_ports[1]} CLIENT_PORT_1=${client_ports[2]} \
   CLIENT_PORT_2=${client_ports[3]}
-printf 'Members by %s with %s, in the project %s\n' "$image" "${engine[0]}" "$project"
+printf 'Using %s with %s, in the project %s\n' "$image" "${engine[0]}" "$project"
 fail_over

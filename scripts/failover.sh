@@ -1,39 +1,38 @@
 # shellcheck shell=bash
-# The failover scenario, wherever its three nodes run: one founds a group, the others join it, eight
-# values are written, the leader is restarted, another leads, eight more are written, and in the end
-# all three nodes show the same. Sourced by the three runners: basic_failover.sh (processes),
-# compose_failover.sh (containers) and k8s_failover.sh (a Kubernetes cluster).
+# The failover scenario, independent of where its three nodes run: one bootstraps a cluster, the
+# others join, eight values are written, the leader is restarted, another node takes over, eight
+# more values are written, and all nodes must have the same state. Sourced by three runners:
+# basic_failover.sh (processes), compose_failover.sh (containers) and k8s_failover.sh (Kubernetes).
 #
-# A runner takes from cluster.sh what fits it, and defines what does not:
-#   client ID        where clients reach a node from here, as host:port
-#   start_node ID    starts a node that waits for a group, or one that was ended, on its data
-#   end_node ID      ends a node, and returns once it has ended
-#   is_running ID    does it still run?
-#   stop_all         ends everything, and leaves nothing behind
-#   print_logs       what the nodes have logged
+# A runner defines these functions, or uses those of cluster.sh:
+#   client ID        prints a node's client address, as host:port
+#   start_node ID    starts an uninitialized node, or restarts a stopped one on its data
+#   stop_node ID     stops a node, and waits for it to exit
+#   is_running ID    succeeds if the node is running
+#   stop_all         stops and removes everything
+#   print_logs       prints the nodes' logs
 #
-# PATIENCE          by how much every limit in time is multiplied, for a machine that is busy; 1
-#                   when not given
-# DEADLINE_SECONDS  how long anything may take that is waited for; 30 when not given
+# TIMEOUT_FACTOR    multiplies every timeout, for a busy machine (default: 1)
+# DEADLINE_SECONDS  the timeout of each wait (default: 30)
 #
-# The nodes are called node-0 to node-2 and have the ids 1 to 3, since there is no member 0.
+# The nodes are called node-0 to node-2. Their ids are 1 to 3, because 0 is not a valid id.
 
-patience=${PATIENCE:-1}
-[[ $patience =~ ^[1-9][0-9]*$ ]] || {
-  echo 'PATIENCE is not a whole number.' >&2
+timeout_factor=${TIMEOUT_FACTOR:-1}
+[[ $timeout_factor =~ ^[1-9][0-9]*$ ]] || {
+  echo 'TIMEOUT_FACTOR is not a whole number.' >&2
   exit 2
 }
-DEADLINE_SECONDS=${DEADLINE_SECONDS:-$((30 * patience))}
+DEADLINE_SECONDS=${DEADLINE_SECONDS:-$((30 * timeout_factor))}
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
-# How long the scenario may take from when all nodes answer; a runner may choose another one.
+# The timeout of the scenario, counted from when all nodes respond. A runner may override it.
 run_seconds_max=45
 writes=8
-look_seconds=0.25
+poll_seconds=0.25
 history_max=16
 
-# How every node is told to behave. A node that restarts takes no snapshot to restart from.
+# The options of every node. Snapshots are off, so a restart replays the log.
 # shellcheck disable=SC2034 # The runners read it.
 node_options=(
   --set cluster.name=openraft-kv
@@ -47,45 +46,45 @@ node_options=(
 
 ids=(1 2 3)
 voters='\[1,2,3\]'
-# What was seen of all nodes in the last looks at them, for whoever must find out what went wrong.
+# The results of the most recent polls, printed after a failure.
 history=()
-# Of the last look, by id; empty for a node that does not answer.
+# The result of the last poll by id; empty for a node that did not respond.
 states=()
-run_ends=
+run_deadline=
 
 node() {
   echo "node-$(($1 - 1))"
 }
 
-# --- looking
+# --- polling
 
-# Asks all nodes for their states, and notes what they say.
+# Polls and records the state of all nodes.
 observe() {
   local id seen=
   for id in "${ids[@]}"; do
     states[id]=
-    if answers "$id" /state 200 '^\{.*\}$'; then
-      states[id]=$answer
+    if responds "$id" /state 200 '^\{.*\}$'; then
+      states[id]=$response
       seen+="$(node "$id"): $(field role) of $(field current_leader) in term"
       seen+=" $(field current_term), applied $(field last_applied_index); "
     else
-      seen+="$(node "$id"): no answer; "
+      seen+="$(node "$id"): no response; "
     fi
   done
   history+=("${seen%; }")
   [ "${#history[@]}" -le "$history_max" ] || history=("${history[@]:1}")
-  [ "$SECONDS" -lt "$run_ends" ] ||
-    give_up "the scenario is not over after $((run_seconds_max * patience)) s"
+  [ "$SECONDS" -lt "$run_deadline" ] ||
+    abort "the scenario did not finish within $((run_seconds_max * timeout_factor)) s"
 }
 
-# Sets `leader` to the one that all nodes name that answer and name any, if it is not the one given,
-# who led before: a condition for await.
-another_leads() {
+# Sets `leader` if all nodes that report a leader agree, and it is not the given previous one: a
+# condition for await.
+has_new_leader() {
   local before=$1 id named=
   observe
   for id in "${ids[@]}"; do
-    answer=${states[id]}
-    [[ $answer =~ '"current_leader":'([0-9]+) ]] || continue
+    response=${states[id]}
+    [[ $response =~ '"current_leader":'([0-9]+) ]] || continue
     [ "${named:-${BASH_REMATCH[1]}}" = "${BASH_REMATCH[1]}" ] || return 1
     named=${BASH_REMATCH[1]}
   done
@@ -94,11 +93,11 @@ another_leads() {
 }
 
 await_leader_other_than() {
-  await 'the nodes that answer agree on a leader' another_leads "$1"
+  await 'the nodes that respond agree on a leader' has_new_leader "$1"
   printf '   %s leads\n' "$(node "$leader")"
 }
 
-# Every node's state has this in it: a condition for await.
+# Every node's state matches a pattern: a condition for await.
 everywhere() {
   local id
   observe
@@ -108,26 +107,26 @@ everywhere() {
 }
 
 explain() {
-  printf '\n-- the last %s looks at the nodes, every %s s\n' "${#history[@]}" "$look_seconds"
+  printf '\n-- the last %s polls, every %s s\n' "${#history[@]}" "$poll_seconds"
   printf '%s\n' ${history[@]+"${history[@]}"}
   print_logs
 }
 
-# --- the story
+# --- the scenario
 
-# Writes values through the leader, from a number on. Each carries a serial of a session, so that
-# one whose answer was lost can be sent again, and is not written twice.
+# Writes values through the leader, starting at a number. Each write has a session and serial, so it
+# can be retried if its response is lost.
 write_values() {
   local i
   for ((i = $1; i < $1 + writes; i++)); do
-    await "raft-key-$i is written" answers "$leader" /kv/write 200 \
+    await "raft-key-$i is written" responds "$leader" /kv/write 200 \
       '^\{"Ok":\{"previous":null\}\}$' --data "{\"key\":\"raft-key-$i\",\
 \"value\":\"value-$i\",\"serial\":$((i + 1)),\"session\":\"failover\"}"
   done
 }
 
-# All pairs below a number as a node shows them, in the order of the keys.
-pairs_below() {
+# The first N key-values as /state formats them, in key order.
+expected_data() {
   local i
   for ((i = 0; i < $1; i++)); do
     printf '"raft-key-%s":"value-%s"\n' "$i" "$i"
@@ -135,29 +134,29 @@ pairs_below() {
 }
 
 start_nodes() {
-  step 'Start three nodes that belong to no group yet'
+  step 'Start three nodes that are not initialized'
   for id in "${ids[@]}"; do
     start_node "$id"
   done
   for id in "${ids[@]}"; do
-    await "$(node "$id") answers" answers "$id" /healthz 200 '^ok$'
+    await "$(node "$id") responds" responds "$id" /healthz 200 '^ok$'
   done
-  run_ends=$((SECONDS + run_seconds_max * patience))
+  run_deadline=$((SECONDS + run_seconds_max * timeout_factor))
 }
 
-found_the_group() {
-  step 'node-0 founds a group, and the others join it'
+bootstrap_the_cluster() {
+  step 'node-0 bootstraps a cluster, and the others join'
   post 1 /admin/init '{}'
   expect 200 '{"Ok":null}'
   await_leader_other_than nobody
   observe
   for id in "${ids[@]}"; do
-    answer=${states[id]}
+    response=${states[id]}
     addresses[id]=$(field public_addr)
     if [ "$(field node_id)" = "$id" ] && [ -n "${addresses[id]}" ]; then
       ok "$(node "$id") is at ${addresses[id]}"
     else
-      wrong "$(node "$id") says of itself: $answer"
+      fail "$(node "$id") reports $response"
     fi
   done
   for id in "${ids[@]}"; do
@@ -172,26 +171,26 @@ found_the_group() {
 
 restart_the_leader() {
   local old=$leader
-  step "Restart $(node "$old"), which leads; another one leads then"
-  # It may win again if it is back before the others have missed it, so it is not back before.
-  end_node "$old"
+  step "Restart $(node "$old"), the leader; another node takes over"
+  # It stays down until another node leads; otherwise it could be reelected.
+  stop_node "$old"
   await_leader_other_than "$old"
   start_node "$old"
 }
 
 expect_the_same_everywhere() {
-  local pairs
+  local data
   step "All three nodes show all $((2 * writes)) values"
-  pairs=$(pairs_below $((2 * writes)))
-  await "every node answers, knows a leader and the voters, and shows the same" everywhere \
-    "\"current_leader\":[1-3],.*\"voters\":$voters,.*\"kv\":\\{$pairs\\}"
+  data=$(expected_data $((2 * writes)))
+  await "every node reports a leader, the voters and the same data" everywhere \
+    "\"current_leader\":[1-3],.*\"voters\":$voters,.*\"kv\":\\{$data\\}"
 }
 
-# The whole story, once the runner is ready.
+# Runs the scenario.
 fail_over() {
   addresses=()
   start_nodes
-  found_the_group
+  bootstrap_the_cluster
   step "Write $writes values through the leader"
   write_values 0
   restart_the_leader

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# The failover scenario (failover.sh) on a Kubernetes cluster, in a namespace of its own: the leader's
-# pod is deleted, hands leadership over as it ends, and comes back on its volume.
+# The failover scenario (failover.sh) on Kubernetes, in its own namespace: the leader's pod is
+# deleted, transfers leadership while it shuts down, and is recreated on its volume.
 #
-# Ends with 0 when every check passed, and removes the namespace in any case. Where kubectl reaches no
-# cluster it says so and ends with 0, or with 1 when K8S_RUNNER_REQUIRE_CLUSTER=1.
+# Exits with 0 if every check passes, and always deletes the namespace. If kubectl cannot reach a
+# cluster, it prints why and exits with 0, or with 1 if K8S_RUNNER_REQUIRE_CLUSTER=1.
 #
-# BALSA_IMAGE  an image that the nodes of the cluster have; balsa:local when not given
-# KUBECTL      what speaks to the cluster; kubectl when not given
+# BALSA_IMAGE  an image that the Kubernetes nodes have (default: balsa:local)
+# KUBECTL      the kubectl command (default: kubectl)
 #
-# What else it can be told stands at the top of failover.sh and cluster.sh.
+# failover.sh and cluster.sh list further environment variables.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/failover.sh"
@@ -18,22 +18,22 @@ manifests=$(cd "$(dirname "${BASH_SOURCE[0]}")/../deploy/kubernetes/failover" &&
 image=${BALSA_IMAGE:-balsa:local}
 namespace=balsa-failover-$$
 read -r -a kubectl <<<"${KUBECTL:-kubectl}"
-# Until images are there and pods are placed: no part of the scenario.
-pods_seconds_max=$((120 * patience))
+# The timeout for pulling images and scheduling pods, which does not count toward the scenario.
+pods_seconds_max=$((120 * timeout_factor))
 is_applied=
 forwards=()
 
 require_cluster() {
   local reason
   if ! command -v "${kubectl[0]}" >/dev/null; then
-    reason="there is no ${kubectl[0]}"
+    reason="${kubectl[0]} was not found"
   elif ! reason=$("${kubectl[@]}" get --raw /version --request-timeout=10s 2>&1 >/dev/null); then
-    reason="kubectl reaches no cluster: ${reason##*$'\n'}"
+    reason="kubectl cannot reach a cluster: ${reason##*$'\n'}"
   else
     return 0
   fi
   if [ "${K8S_RUNNER_REQUIRE_CLUSTER-}" = 1 ]; then
-    printf 'k8s_failover: %s, and K8S_RUNNER_REQUIRE_CLUSTER=1 asks for one\n' "$reason" >&2
+    printf 'k8s_failover: %s, and K8S_RUNNER_REQUIRE_CLUSTER=1 requires one\n' "$reason" >&2
     exit 1
   fi
   printf 'SKIPPED: %s\n' "$reason"
@@ -52,13 +52,13 @@ client() {
   echo "127.0.0.1:${client_ports[$1]}"
 }
 
-# The first time, all are created; later, a pod comes back by itself.
+# The first call creates all pods. Later, Kubernetes recreates a deleted pod.
 start_node() {
   if [ -z "$is_applied" ]; then
     is_applied=yes
     "${kubectl[@]}" create namespace "$namespace" >/dev/null
     "${kubectl[@]}" kustomize "$manifests" | sed "s|image: balsa:local\$|image: $image|" |
-      kube apply -f - >"$folder/apply.log"
+      kube apply -f - >"$work_dir/apply.log"
     await_pods
   fi
   if [ -z "${forwards[$1]-}" ]; then
@@ -75,30 +75,30 @@ await_pods() {
     until phase=$(kube get pod "$(pod "$id")" -o 'jsonpath={.status.phase}' 2>&1) &&
       [ "$phase" = Running ]; do
       [ "$SECONDS" -lt "$until" ] ||
-        give_up "pod $(pod "$id") does not run after $pods_seconds_max s: $phase"
+        abort "pod $(pod "$id") is not running after $pods_seconds_max s: $phase"
       sleep 1
     done
   done
 }
 
-# A connection to a pod ends with the pod, so it is made again and again.
+# A port forward ends with its pod, so it is reestablished in a loop.
 forward() {
   trap 'kill "$connection" 2>/dev/null; exit 0' TERM
   while true; do
     kube port-forward "pod/$(pod "$1")" "${client_ports[$1]}:2379" >/dev/null 2>&1 &
     connection=$!
     wait "$connection" || true
-    sleep "$look_seconds"
+    sleep "$poll_seconds"
   done
 }
 
-end_node() {
+stop_node() {
   kube delete pod "$(pod "$1")" --wait=true >/dev/null
   unset "pids[$1]"
   printf '   deleted pod %s\n' "$(pod "$1")"
 }
 
-# A pod whose member ended by itself has been restarted.
+# A restart count above 0 means that the member has crashed.
 is_running() {
   local restarts
   restarts=$(kube get pod "$(pod "$1")" \
@@ -114,7 +114,7 @@ stop_all() {
   done
   [ -n "$is_applied" ] || return 0
   "${kubectl[@]}" delete namespace "$namespace" --wait=false >/dev/null ||
-    wrong "the namespace $namespace could not be deleted"
+    fail "the namespace $namespace could not be deleted"
 }
 
 print_logs() {
@@ -130,5 +130,5 @@ print_logs() {
 require_cluster
 begin_checks
 take_ports
-printf 'Members by %s in the namespace %s\n' "$image" "$namespace"
+printf 'Using %s in the namespace %s\n' "$image" "$namespace"
 fail_over

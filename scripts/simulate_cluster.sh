@@ -1,23 +1,22 @@
 #!/usr/bin/env bash
-# A leader crashes: three members are started with a cluster in their configuration and elect a
-# leader; it takes writes and is killed; the others elect another one, which has every write that
-# was answered and takes more; the killed member comes back, follows, and has everything too.
+# A leader crash: three statically configured members elect a leader, which accepts writes and is
+# killed. The new leader has every acknowledged write and accepts more. The killed member restarts
+# as a follower and catches up.
 #
-# Speaks to the members by /kv, /status, /state and /ready (docs/use/api.md), with curl. Ends with 0
-# when every check passed, and stops what it started in any case. What it can be told by variables
-# stands at the top of cluster.sh.
+# Uses /kv, /status, /state and /ready (docs/use/api.md) with curl. Exits with 0 if every check
+# passes, and always stops what it started. cluster.sh lists the environment variables.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
 writes=8
 
-# Starts one of the first members; the first of them founds the cluster.
+# Starts an initial member. Member 1 bootstraps the cluster.
 start_one() {
-  start_founder "$1" --set cluster.expected_voters=3
+  start_initial "$1" --set cluster.expected_voters=3
 }
 
-# Sets KEYS keys from a number on through a member: set_keys ID FROM
+# Writes consecutive keys through a member: set_keys ID FROM
 set_keys() {
   local i
   for ((i = $2; i < $2 + writes; i++)); do
@@ -25,17 +24,17 @@ set_keys() {
   done
 }
 
-# Again as long as the group is between two leaders, since setting twice sets once.
+# A put is idempotent, so it is retried during a leader change.
 set_key() {
-  await "member $1 has set $2 to $3" answers "$1" "/kv/$2" 200 \
+  await "member $1 has set $2 to $3" responds "$1" "/kv/$2" 200 \
     "^\\{\"message\":\"Key '$2' updated successfully\"\\}\$" --data "$3"
 }
 
-# A member answers with the value of each key below a number: reads_keys ID BELOW
+# A member returns the value of each of the first keys: reads_keys ID COUNT
 reads_keys() {
   local i
   for ((i = 0; i < $2; i++)); do
-    answers "$1" /kv/read 200 "^\\{\"Ok\":\\{\"value\":\"value-$i\"\\}\\}\$" \
+    responds "$1" /kv/read 200 "^\\{\"Ok\":\\{\"value\":\"value-$i\"\\}\\}\$" \
       --data "{\"key\":\"key-$i\"}" || return 1
   done
 }
@@ -43,7 +42,7 @@ reads_keys() {
 await_keys_everywhere() {
   local id
   for id in "${!pids[@]}"; do
-    await "member $id is ready for linearizable reads" answers "$id" /ready 200 '"ready":true'
+    await "member $id is ready for linearizable reads" responds "$id" /ready 200 '"ready":true'
     await "member $id has all $1 values" reads_keys "$id" "$1"
   done
 }
@@ -56,7 +55,7 @@ one_leads() {
   for id in "${!pids[@]}"; do
     role=Follower
     [ "$id" != "$leader" ] || role=Leader
-    answers "$id" /status 200 \
+    responds "$id" /status 200 \
       "^\\{\"node_id\":$id,\"role\":\"$role\",\"term\":$term,\"applied_index\":[0-9]" || return 1
   done
 }
@@ -72,7 +71,7 @@ elect() {
     start_one "$id"
   done
   for id in 1 2 3; do
-    await "member $id answers" answers "$id" /healthz 200 '^ok$'
+    await "member $id responds" responds "$id" /healthz 200 '^ok$'
   done
   await_leader
 }
@@ -84,7 +83,7 @@ use() {
   set_key $((leader % 3 + 1)) gone soon
   fetch "$leader" /kv/gone
   expect 200 '{"value":"c29vbg=="}'
-  await 'a key is deleted' answers $((leader % 3 + 1)) /kv/gone 200 \
+  await 'a key is deleted' responds $((leader % 3 + 1)) /kv/gone 200 \
     "^\\{\"message\":\"Key 'gone' deleted successfully\"\\}\$" --request DELETE
   fetch "$leader" /kv/gone
   expect 404 "{\"error\":\"Key 'gone' not found\"}"
@@ -100,19 +99,19 @@ crash() {
   if [ "$leader" != "$crashed" ] && [ "$term" -gt "$old_term" ]; then
     ok "another member leads, in a later term ($term after $old_term)"
   else
-    wrong "member $leader leads in term $term, after member $crashed in term $old_term"
+    fail "member $leader leads in term $term, after member $crashed in term $old_term"
   fi
 
-  step 'Everything that was answered is there, and more can be written'
+  step 'Every acknowledged write is present, and more writes succeed'
   await_keys_everywhere "$writes"
   set_keys "$leader" "$writes"
   await_keys_everywhere $((2 * writes))
 }
 
 recover() {
-  step 'The crashed member comes back'
+  step 'The crashed member restarts'
   start_one "$crashed"
-  await "member $crashed answers" answers "$crashed" /healthz 200 '^ok$'
+  await "member $crashed responds" responds "$crashed" /healthz 200 '^ok$'
   await_leader
   await_keys_everywhere $((2 * writes))
   fetch "$crashed" /kv/gone

@@ -1,15 +1,15 @@
-# Three members on one machine, for trying things out: in production each belongs on a machine of its
-# own. Clients reach them at 127.0.0.1, ports 2379, 22379 and 32379.
+# Three members on one host, for evaluation. In production, run each on its own host. The client
+# ports are 2379, 22379 and 32379 on 127.0.0.1.
 #
 #     podman-compose -f deploy/compose/compose.yaml up -d
 #
-# BALSA_IMAGE       the image; balsa:local when not given (deploy/Dockerfile)
-# CLIENT_PORT_0..2  other ports on this machine
+# BALSA_IMAGE       the image (default: balsa:local, see deploy/Dockerfile)
+# CLIENT_PORT_0..2  override the client ports on the host
 
 x-member: &member
   image: ${BALSA_IMAGE:-balsa:local}
   restart: unless-stopped
-  # More than a member takes to hand leadership over and to finish what is under way.
+  # Longer than a member needs to transfer leadership and drain its requests.
   stop_grace_period: 45s
 
 x-environment: &environment

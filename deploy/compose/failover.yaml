@@ -1,9 +1,9 @@
-# Over compose.yaml, for the failover scenario (scripts/compose_failover.sh): the group is founded and
-# grown by requests, with the times of that scenario.
+# Overrides compose.yaml for the failover scenario (scripts/compose_failover.sh): the cluster is
+# bootstrapped and extended through the admin API, with that scenario's timeouts.
 
 x-environment: &environment
   BALSA_CLUSTER_NAME: openraft-kv
-  # Empty counts as not given.
+  # An empty value counts as unset.
   BALSA_CLUSTER_EXPECTED_VOTERS: ""
   BALSA_CLUSTER_BOOTSTRAP: "false"
   BALSA_RAFT_HEARTBEAT_INTERVAL_MS: "500"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Checks the packages: two builds in two folders give the same bytes, and each package works.
+# Checks that the packages are reproducible and that each of them works.
 #
 #   deploy/packages/check.sh            # builds the last commit twice, which takes minutes
-#   deploy/packages/check.sh FOLDER     # takes the packages in this folder, and builds nothing
+#   deploy/packages/check.sh DIRECTORY  # tests the packages in this directory without building
 #
-# The tarball is tried in a file system with a shell, the C library and a JDK 25, and the Debian
-# package in one with a shell and the C library. Then the Debian package is installed, removed and
-# purged in a copy of this machine's file system. In each, a member takes a write, answers a read,
-# and ends on SIGTERM. All this runs in namespaces of its own, which end with it.
+# The tarball is tested in a root file system with only a shell, the C library and a JDK 25, and the
+# Debian package in one with only a shell and the C library. Then the Debian package is installed,
+# removed and purged in an overlay of this machine's file system. In each, a member serves a write
+# and a read, and exits on SIGTERM. Everything runs in temporary namespaces.
 #
 # Needs Linux with overlayfs, root, dpkg, and a JDK 25.
 set -euo pipefail
@@ -16,7 +16,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 . "$here/../../scripts/jdk.sh"
 
 fail() {
-  printf 'WRONG  %s\n' "$1" >&2
+  printf 'FAIL   %s\n' "$1" >&2
   exit 1
 }
 
@@ -56,10 +56,10 @@ mount_devices() {
 expect() {
   local output
   output=$("${@:2}" 2>&1) || true
-  [ "$output" = "$1" ] || fail "'$1' was expected, but not: $output"
+  [ "$output" = "$1" ] || fail "expected '$1', got: $output"
 }
 
-# A member starts, takes a write, answers a read, and ends: try_member ROOT USER BALSA SERVE-OPTION...
+# Starts a member, writes, reads, and stops it: try_member ROOT USER BALSA SERVE-OPTION...
 try_member() {
   local root=$1 user=$2 balsa=$3
   shift 3
@@ -70,14 +70,14 @@ try_member() {
   until grep -q 'clients at' "$root/tmp/log"; do
     if ! kill -0 "$member" 2>/dev/null || [ "$SECONDS" -gt 600 ]; then
       cat "$root/tmp/log" >&2
-      fail 'the member does not start; what it said stands above'
+      fail 'the member did not start; see its log above'
     fi
     sleep 0.2
   done
   expect 'ok, revision 2' "${run[@]}" put --timeout 60s greeting hello
   expect hello "${run[@]}" get --timeout 60s greeting
   kill -TERM "$member"
-  wait "$member" || fail "the member ended with $?"
+  wait "$member" || fail "the member exited with $?"
 }
 
 try_tarball() {
@@ -123,12 +123,12 @@ try_installed() {
   [ -n "$(ls "$root/var/lib/balsa")" ] || fail 'the data is gone'
   chroot "$root" dpkg --purge balsa
   if [ -e "$root/etc/balsa" ] || [ -e "$root/var/lib/balsa" ]; then
-    fail 'purge leaves something'
+    fail 'purge leaves files behind'
   fi
   ok 'the Debian package can be installed, removed and purged'
 }
 
-# In namespaces of its own: nothing that it mounts or starts outlives it.
+# Runs in its own namespaces, so no mount or process outlives it.
 try_packages() {
   mount -t tmpfs tmpfs "$1"
   ip link set lo up
@@ -146,19 +146,19 @@ fi
 [ "$(id -u)" = 0 ] || fail 'this needs root'
 # Maven writes the permissions of files into some of the jars.
 umask 022
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
+work_dir=$(mktemp -d)
+trap 'rm -rf "$work_dir"' EXIT
 packages=${1:-}
 if [ -z "$packages" ]; then
-  build "$folder/one"
-  build "$folder/another/folder"
-  packages=$folder/one/deploy/packages/target/unchecked
+  build "$work_dir/one"
+  build "$work_dir/another/path"
+  packages=$work_dir/one/deploy/packages/target/unchecked
   for package in "$packages"/balsa[-_]*.{tar.gz,deb}; do
-    cmp "$package" "$folder/another/folder/deploy/packages/target/unchecked/${package##*/}" \
+    cmp "$package" "$work_dir/another/path/deploy/packages/target/unchecked/${package##*/}" \
       || fail "two builds of ${package##*/} differ"
     ok "two builds of ${package##*/} are the same"
   done
 fi
-mkdir "$folder/try"
+mkdir "$work_dir/try"
 unshare --mount --pid --net --fork --kill-child --mount-proc \
-  bash "$here/check.sh" --in-namespaces "$folder/try" "$packages"/balsa-*.tar.gz "$packages"/balsa_*.deb
+  bash "$here/check.sh" --in-namespaces "$work_dir/try" "$packages"/balsa-*.tar.gz "$packages"/balsa_*.deb

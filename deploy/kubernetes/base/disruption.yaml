@@ -1,4 +1,4 @@
-# A cluster of three goes on without one, and not without two.
+# A three-member cluster tolerates the loss of one member.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,8 +1,8 @@
-# Three members of one cluster:
+# A three-member cluster:
 #
 #     kubectl apply -k deploy/kubernetes/base
 #
-# Everything that a member can be told (docs/operate/configuration.md) may stand among the settings.
+# Any setting of docs/operate/configuration.md can be added to balsa-settings.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
-# Gives each member a name that the others find, even before it is ready: until they find each other,
-# nobody is.
+# Gives each member a DNS name before it is ready, because none becomes ready until they reach each
+# other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -15,7 +15,7 @@ spec:
       port: 2379
       targetPort: clients
 ---
-# Where clients go: to any member that can serve a linearizable read.
+# The service for clients. It routes to any member that can serve a linearizable read.
 apiVersion: v1
 kind: Service
 metadata:

@@ -5,15 +5,15 @@ metadata:
 spec:
   serviceName: balsa-members
   replicas: 3
-  # All at once: none is ready before there is a majority.
+  # Start all pods together: none becomes ready without a quorum.
   podManagementPolicy: Parallel
   template:
     spec:
-      # More than a member takes to let another lead and to finish what is under way. It does both when
-      # it is asked to end (SIGTERM), so there is no preStop.
+      # Longer than a member needs to transfer leadership and drain its requests. It does both on
+      # SIGTERM, so no preStop hook is needed.
       terminationGracePeriodSeconds: 45
       enableServiceLinks: false
-      # A member asks nothing of the cluster that it runs in.
+      # Members do not use the Kubernetes API.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -40,11 +40,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # How many found the cluster. It grows and shrinks by requests later, not by this.
+            # The number of initial members. Resize the cluster with membership changes, not here.
             - name: MEMBERS
               value: "3"
-            - name: FOUNDING
-              value: configuration
+            - name: BOOTSTRAP
+              value: static
           envFrom:
             - configMapRef:
                 name: balsa-settings
@@ -53,10 +53,10 @@ spec:
               containerPort: 2379
             - name: members
               containerPort: 2380
-            # Metrics and probes, in the clear also where clients need certificates.
+            # Metrics and probes, in plaintext even if the client port requires certificates.
             - name: metrics
               containerPort: 2381
-          # Until process and disk work for the first time; a long log takes a while to read.
+          # Allows time to replay a long log.
           startupProbe:
             httpGet:
               path: /health
@@ -64,7 +64,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 150
-          # Process and disk. A member that waits for others is not restarted.
+          # Checks the process and its disk. A member that waits for a quorum is not restarted.
           livenessProbe:
             httpGet:
               path: /health
@@ -72,7 +72,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Can it serve a linearizable read now?
+          # Ready means that it can serve a linearizable read.
           readinessProbe:
             httpGet:
               path: /ready?status
@@ -96,7 +96,7 @@ spec:
               mountPath: /var/lib/balsa
             - name: start
               mountPath: /etc/balsa
-            # Java unpacks native parts of libraries there.
+            # The JVM extracts native libraries here.
             - name: tmp
               mountPath: /tmp
       volumes:

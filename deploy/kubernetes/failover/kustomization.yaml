@@ -1,5 +1,5 @@
-# For the failover scenario (scripts/k8s_failover.sh): the group is founded and grown by requests,
-# with the times of that scenario.
+# For the failover scenario (scripts/k8s_failover.sh): the cluster is bootstrapped and extended
+# through the admin API, with that scenario's timeouts.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -23,5 +23,5 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/env/2
         value:
-          name: FOUNDING
+          name: BOOTSTRAP
           value: request

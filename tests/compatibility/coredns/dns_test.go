@@ -19,19 +19,19 @@ import (
 )
 
 const (
-	answerSeconds = 10
-	// Longer than it takes until the script beside this kills a member.
-	askedFor = 12 * time.Second
+	replySeconds = 10
+	// Longer than run.sh waits before it kills a member.
+	queryDuration = 12 * time.Second
 )
 
-// zone is a DNS server for the records that the members keep, and a client that writes them.
+// zone is a DNS server for the records in the cluster, and a client that writes them.
 type zone struct {
 	t       *testing.T
 	address string
 	client  *clientv3.Client
 }
 
-// serve starts CoreDNS with its etcd plugin, and has it read from the members that ENDPOINTS names, with commas between them.
+// serve starts CoreDNS with its etcd plugin, reading from the comma-separated ENDPOINTS.
 func serve(t *testing.T) *zone {
 	t.Helper()
 	endpoints := strings.Split(os.Getenv("ENDPOINTS"), ",")
@@ -68,7 +68,7 @@ func deleteRecords(t *testing.T, client *clientv3.Client) {
 }
 
 func within(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), answerSeconds*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), replySeconds*time.Second)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -80,26 +80,26 @@ func (z *zone) write(key, record string, options ...clientv3.OpOption) {
 	}
 }
 
-// ask returns the code of an answer, and its records in order, without their names.
-func (z *zone) ask(name string, kind uint16) (string, []string) {
+// query returns the response code, and the sorted records without their names.
+func (z *zone) query(name string, kind uint16) (string, []string) {
 	z.t.Helper()
-	client := dns.Client{Timeout: answerSeconds * time.Second}
-	answer, _, err := client.Exchange(new(dns.Msg).SetQuestion(name, kind), z.address)
+	client := dns.Client{Timeout: replySeconds * time.Second}
+	response, _, err := client.Exchange(new(dns.Msg).SetQuestion(name, kind), z.address)
 	if err != nil {
 		z.t.Fatal(err)
 	}
 	var records []string
-	for _, record := range answer.Answer {
+	for _, record := range response.Answer {
 		records = append(records, strings.TrimPrefix(record.String(), record.Header().String()))
 	}
 	sort.Strings(records)
-	return dns.RcodeToString[answer.Rcode], records
+	return dns.RcodeToString[response.Rcode], records
 }
 
 func (z *zone) expect(name string, kind uint16, records ...string) {
 	z.t.Helper()
-	if code, found := z.ask(name, kind); code != "NOERROR" || !reflect.DeepEqual(found, records) {
-		z.t.Fatalf("%s %s is %s %v, and should be %v", name, dns.TypeToString[kind], code, found, records)
+	if code, found := z.query(name, kind); code != "NOERROR" || !reflect.DeepEqual(found, records) {
+		z.t.Fatalf("%s %s is %s %v, want %v", name, dns.TypeToString[kind], code, found, records)
 	}
 }
 
@@ -125,7 +125,7 @@ func TestReverse(t *testing.T) {
 	z.expect("1.0.0.10.in-addr.arpa.", dns.TypePTR, "web.balsa.test.")
 }
 
-func TestChangesAreSeenAtOnce(t *testing.T) {
+func TestChangesAreVisibleImmediately(t *testing.T) {
 	z := serve(t)
 	for i := 1; i <= 100; i++ {
 		host := fmt.Sprintf("10.0.0.%d", i)
@@ -133,12 +133,12 @@ func TestChangesAreSeenAtOnce(t *testing.T) {
 		z.expect("web.balsa.test.", dns.TypeA, host)
 	}
 	deleteRecords(t, z.client)
-	if code, records := z.ask("web.balsa.test.", dns.TypeA); code != "NXDOMAIN" {
+	if code, records := z.query("web.balsa.test.", dns.TypeA); code != "NXDOMAIN" {
 		t.Fatalf("a deleted name is %s %v", code, records)
 	}
 }
 
-func TestARecordGoesWithItsLease(t *testing.T) {
+func TestARecordIsDeletedWithItsLease(t *testing.T) {
 	z := serve(t)
 	lease, err := z.client.Grant(within(t), 3600)
 	if err != nil {
@@ -149,18 +149,18 @@ func TestARecordGoesWithItsLease(t *testing.T) {
 	if _, err := z.client.Revoke(within(t), lease.ID); err != nil {
 		t.Fatal(err)
 	}
-	if code, records := z.ask("web.balsa.test.", dns.TypeA); code != "NXDOMAIN" {
+	if code, records := z.query("web.balsa.test.", dns.TypeA); code != "NXDOMAIN" {
 		t.Fatalf("a name whose lease was revoked is %s %v", code, records)
 	}
 }
 
-func TestAnswersGoOn(t *testing.T) {
+func TestQueriesKeepSucceeding(t *testing.T) {
 	z := serve(t)
 	z.write("test/balsa/web", `{"host":"10.0.0.1"}`)
-	asked := 0
-	for until := time.Now().Add(askedFor); time.Now().Before(until); asked++ {
+	queries := 0
+	for until := time.Now().Add(queryDuration); time.Now().Before(until); queries++ {
 		z.expect("web.balsa.test.", dns.TypeA, "10.0.0.1")
 		time.Sleep(5 * time.Millisecond)
 	}
-	t.Logf("%d questions were answered", asked)
+	t.Logf("%d queries succeeded", queries)
 }

@@ -38,17 +38,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Sends the same random requests to etcd and to Balsa, and compares every answer field by field.
+/// Sends the same random requests to etcd and to Balsa, and compares every response field by field.
 ///
 ///     java Differential.java ETCD_PORT BALSA_PORT REQUESTS SEED
 ///
-/// Both begin empty, and nobody else uses them. It ends with 1 at the first difference.
+/// Both must be empty and have no other clients. Exits with 1 at the first difference.
 final class Differential {
     private static final int WATCH_EVERY = 500;
     private static final int PRINT_EVERY = 50_000;
-    private static final long ANSWER_SECONDS_MAX = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
-    /// Written to tell watches that they have shown everything.
+    /// A sentinel: a watch that delivers it has delivered all earlier events.
     private static final ByteString LAST = RandomRequests.bytes("\u00ff\u00ff\u00ff");
 
     private static final ByteString NO_END = RandomRequests.bytes("\0");
@@ -56,7 +56,7 @@ final class Differential {
     private final List<Server> servers;
     private final RandomRequests requests;
     private long watched = 1;
-    private int refused;
+    private int rejected;
 
     private Differential(List<Server> servers, RandomRequests requests) {
         this.servers = servers;
@@ -82,19 +82,19 @@ final class Differential {
             }
         }
         System.out.printf(
-                "%d requests, %d of them refused: every answer is the same%n", count, run.refused);
+                "%d requests, %d of them rejected: all responses are equal%n", count, run.rejected);
         System.exit(0);
     }
 
     private void request(int number) {
         var request = requests.next();
         var pending =
-                List.of(servers.getFirst().ask(awaited(request)), servers.getLast().ask(request));
-        var answers = pending.stream().map(answer -> comparable(answer.join())).toList();
-        compare(number, request, answers);
-        var header = answers.getFirst().header();
+                List.of(servers.getFirst().send(awaited(request)), servers.getLast().send(request));
+        var responses = pending.stream().map(response -> comparable(response.join())).toList();
+        compare(number, request, responses);
+        var header = responses.getFirst().header();
         if (header == null) {
-            refused++;
+            rejected++;
             return;
         }
         requests.learn(header.getRevision());
@@ -103,11 +103,10 @@ final class Differential {
         }
     }
 
-    /// Compares everything that happened since the last time, and what a watch with options shows
-    /// of it.
+    /// Compares all events since the last comparison, unfiltered and with random watch options.
     private void watch(int number) {
         var last = PutRequest.newBuilder().setKey(LAST).build();
-        var marks = servers.stream().map(server -> server.ask(last)).toList();
+        var marks = servers.stream().map(server -> server.send(last)).toList();
         marks.forEach(mark -> requests.learn(mark.join().header().getRevision()));
         var from = Math.max(watched + 1, requests.firstWatchable());
         watched = requests.revision();
@@ -135,69 +134,69 @@ final class Differential {
             int number, WatchCreateRequest create, Predicate<List<Event>> isAll) {
         var seen = servers.stream().map(server -> server.watch(create, isAll)).toList();
         var events = seen.stream().map(CompletableFuture::join).toList();
-        compare(number, create, events.stream().map(Answer::ofEvents).toList());
+        compare(number, create, events.stream().map(Response::ofEvents).toList());
         return events.getFirst();
     }
 
     private static boolean shows(WatchCreateRequest create, Event event) {
-        var pair = event.getKv();
-        return RandomRequests.isIn(pair.getKey(), create.getKey(), create.getRangeEnd())
-                && pair.getModRevision() >= create.getStartRevision()
+        var kv = event.getKv();
+        return RandomRequests.isIn(kv.getKey(), create.getKey(), create.getRangeEnd())
+                && kv.getModRevision() >= create.getStartRevision()
                 && !create.getFiltersValueList().contains(event.getTypeValue());
     }
 
-    private static void compare(int number, Message request, List<Answer> answers) {
-        if (!answers.getFirst().equals(answers.getLast())) {
+    private static void compare(int number, Message request, List<Response> responses) {
+        if (!responses.getFirst().equals(responses.getLast())) {
             System.out.printf(
-                    "%nrequest %d, %s:%n%s%netcd answers:%n%s%nBalsa answers:%n%s%n",
+                    "%nrequest %d, %s:%n%s%netcd returned:%n%s%nBalsa returned:%n%s%n",
                     number,
                     request.getDescriptorForType().getName(),
                     TextFormat.printer().printToString(request),
-                    answers.getFirst(),
-                    answers.getLast());
+                    responses.getFirst(),
+                    responses.getLast());
             System.exit(1);
         }
     }
 
-    /// The answer without what must differ.
-    private static Answer comparable(Answer answer) {
-        if (answer.message() == null) {
-            return answer;
+    /// The response without the fields that always differ.
+    private static Response comparable(Response response) {
+        if (response.message() == null) {
+            return response;
         }
-        var message = answer.message().toBuilder();
+        var message = response.message().toBuilder();
         var field = message.getDescriptorForType().findFieldByName("header");
         message.setField(
                 field,
-                answer.header().toBuilder()
+                response.header().toBuilder()
                         .clearClusterId()
                         .clearMemberId()
                         .clearRaftTerm()
                         .build());
         return switch (message) {
-            // Nobody can ask both at the same moment, and etcd has the keys in any order.
+            // The two requests are not simultaneous, and etcd returns the keys in any order.
             case LeaseTimeToLiveResponse.Builder lease -> {
                 var keys = new ArrayList<>(lease.getKeysList());
                 keys.sort(ByteString.unsignedLexicographicalComparator());
-                yield new Answer(
+                yield new Response(
                         lease.setTTL(Math.min(lease.getTTL(), 1))
                                 .clearKeys()
                                 .addAllKeys(keys)
                                 .build(),
                         "");
             }
-            // The first to end comes first, and some end at the same time.
+            // Leases are ordered by expiry, and some expire at the same time.
             case LeaseLeasesResponse.Builder leases -> {
                 var ids = new ArrayList<>(leases.getLeasesList());
                 ids.sort(Comparator.comparingLong(LeaseStatus::getID));
-                yield new Answer(leases.clearLeases().addAllLeases(ids).build(), "");
+                yield new Response(leases.clearLeases().addAllLeases(ids).build(), "");
             }
-            // etcd 3.4 does not say it.
-            case HashKVResponse.Builder hash -> new Answer(hash.clearHashRevision().build(), "");
-            default -> new Answer(message.build(), "");
+            // etcd 3.4 does not set it.
+            case HashKVResponse.Builder hash -> new Response(hash.clearHashRevision().build(), "");
+            default -> new Response(message.build(), "");
         };
     }
 
-    /// Until etcd has finished a compaction, its hash may include what is about to go.
+    /// Until etcd has finished a compaction, its hash may include the compacted revisions.
     private static Message awaited(Message request) {
         return request instanceof CompactionRequest compaction
                 ? compaction.toBuilder().setPhysical(true).build()
@@ -205,14 +204,14 @@ final class Differential {
     }
 
     /// A message, or an error without one.
-    private record Answer(Message message, String error) {
-        static Answer of(Throwable failure) {
+    private record Response(Message message, String error) {
+        static Response of(Throwable failure) {
             var status = Status.fromThrowable(failure);
-            return new Answer(null, status.getCode() + " " + status.getDescription());
+            return new Response(null, status.getCode() + " " + status.getDescription());
         }
 
-        static Answer ofEvents(List<Event> events) {
-            return new Answer(WatchResponse.newBuilder().addAllEvents(events).build(), "");
+        static Response ofEvents(List<Event> events) {
+            return new Response(WatchResponse.newBuilder().addAllEvents(events).build(), "");
         }
 
         ResponseHeader header() {
@@ -229,7 +228,7 @@ final class Differential {
         }
     }
 
-    /// One of the two.
+    /// A connection to etcd or to Balsa.
     private static final class Server {
         private static final Map<String, MethodDescriptor<?, ?>> METHODS = new HashMap<>();
 
@@ -255,14 +254,13 @@ final class Differential {
         }
 
         @SuppressWarnings("unchecked")
-        CompletableFuture<Answer> ask(Message request) {
+        CompletableFuture<Response> send(Message request) {
             var method =
                     (MethodDescriptor<Message, Message>)
                             METHODS.get(request.getDescriptorForType().getName());
-            var options =
-                    CallOptions.DEFAULT.withDeadlineAfter(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-            var answer = new CompletableFuture<Answer>();
-            var observer = new First(answer);
+            var options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var response = new CompletableFuture<Response>();
+            var observer = new First(response);
             var call = channel.newCall(method, options);
             if (request instanceof LeaseKeepAliveRequest) {
                 var stream = ClientCalls.asyncBidiStreamingCall(call, observer);
@@ -271,10 +269,10 @@ final class Differential {
             } else {
                 ClientCalls.asyncUnaryCall(call, request, observer);
             }
-            return answer;
+            return response;
         }
 
-        /// Completes with the events of a watch as soon as these are all.
+        /// Completes with the events of a watch once `isAll` accepts them.
         CompletableFuture<List<Event>> watch(
                 WatchCreateRequest create, Predicate<List<Event>> isAll) {
             var all = new CompletableFuture<List<Event>>();
@@ -303,21 +301,21 @@ final class Differential {
                                         public void onCompleted() {}
                                     });
             stream.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
-            return all.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+            return all.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((_, _) -> stream.onError(Status.CANCELLED.asException()));
         }
     }
 
-    /// Takes the first message of an answer, or its error.
-    private record First(CompletableFuture<Answer> answer) implements StreamObserver<Message> {
+    /// Takes the first message of an response, or its error.
+    private record First(CompletableFuture<Response> response) implements StreamObserver<Message> {
         @Override
         public void onNext(Message message) {
-            answer.complete(new Answer(message, ""));
+            response.complete(new Response(message, ""));
         }
 
         @Override
         public void onError(Throwable failure) {
-            answer.complete(Answer.of(failure));
+            response.complete(Response.of(failure));
         }
 
         @Override

@@ -29,7 +29,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Random requests about few keys and leases, so that they meet. One seed, one series.
+/// Random requests on few keys and leases, so that they interact. The seed determines the sequence.
 final class RandomRequests {
     private static final List<ByteString> KEYS =
             Stream.of("a", "a\0", "aa", "ab", "b", "b\u00ff", "c", "\0", "\u00ff", "\u00ff\u00ff")
@@ -41,14 +41,14 @@ final class RandomRequests {
 
     private static final long[] LEASES = {1, 2, 3, -4};
 
-    /// Seconds: long enough that no lease ends by itself, and some that nobody grants.
+    /// TTLs in seconds: long enough that no lease expires, and some that are invalid.
     private static final long[] TTLS = {
         3_000_000, 5_000_000, 9_000_000_000L, 9_000_000_001L, Long.MAX_VALUE
     };
 
     private final SplittableRandom random;
 
-    // What both servers have answered.
+    // The state that both servers have reported.
     private long revision = 1;
     private long compacted;
 
@@ -60,12 +60,12 @@ final class RandomRequests {
         return ByteString.copyFrom(latin1, ISO_8859_1);
     }
 
-    /// Notes the revision of an answer.
+    /// Records the revision of a response.
     void learn(long revision) {
         this.revision = Math.max(this.revision, revision);
     }
 
-    /// Notes a compaction that succeeded.
+    /// Records a successful compaction.
     void learnCompaction(long revision) {
         compacted = revision;
     }
@@ -111,7 +111,7 @@ final class RandomRequests {
         };
     }
 
-    /// A watch of what has happened since `from`.
+    /// A watch that starts at revision `from`.
     WatchCreateRequest watch(long from) {
         var key = key();
         var create =
@@ -226,8 +226,8 @@ final class RandomRequests {
         };
     }
 
-    /// Could the transaction put a key and delete it? Balsa always refuses that, and etcd does not
-    /// always see it.
+    /// Whether the transaction could put and delete one key. Balsa always rejects that, and etcd
+    /// does not always detect it.
     private static boolean mayPutAndDelete(TxnRequest txn) {
         var puts = new ArrayList<ByteString>();
         var deletes = new ArrayList<DeleteRangeRequest>();
@@ -296,7 +296,7 @@ final class RandomRequests {
         return Math.max(0, revision - random.nextInt(-2, 31));
     }
 
-    /// True once in so many times.
+    /// True with a probability of one in the given number.
     private boolean isOnce(int times) {
         return random.nextInt(times) == 0;
     }

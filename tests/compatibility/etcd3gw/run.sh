@@ -4,36 +4,36 @@
 #
 #   tests/compatibility/etcd3gw/run.sh
 #
-# Fetches etcd3gw with pip. scripts/cluster.sh lists the variables that it reads. With ETCD_PORT, the tests run once
-# against a server that is there already, such as etcd.
+# Fetches etcd3gw with pip. scripts/cluster.sh lists the environment variables. With ETCD_PORT, the tests run once
+# against an existing server, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
 
 version=2.7.0
-# The tests take 40 seconds. They write on a thread of their own, and if that ends because a write is refused, they wait
-# for its events for ever, with etcd too. The log then shows where each thread waits.
+# The tests take 40 seconds. If a rejected write ends their writer thread, they wait forever for its events, with etcd
+# too. On timeout, the log shows the stack of each thread.
 tests_seconds_max=300
 
 fetch_client() {
-  python3 -m venv "$folder/python"
-  "$folder/python/bin/pip" --quiet --disable-pip-version-check install "etcd3gw==$version" oslotest
+  python3 -m venv "$work_dir/python"
+  "$work_dir/python/bin/pip" --quiet --disable-pip-version-check install "etcd3gw==$version" oslotest
 }
 
 # Runs the tests against a port of this machine: run_tests PORT WHAT
 run_tests() {
-  local log=$folder/tests-$1.txt result
+  local log=$work_dir/tests-$1.txt result
   if TOOZ_TEST_HTTP_URL=http://$host:$1 TOOZ_TEST_ETCD_PORT=$1 \
-    "$folder/python/bin/python" -c "
+    "$work_dir/python/bin/python" -c "
 import faulthandler, unittest
 faulthandler.dump_traceback_later($tests_seconds_max, exit=True)
 unittest.main('etcd3gw.tests.test_etcd3gw', verbosity=2)" >"$log" 2>&1; then
     result=ok
   else
-    result=wrong
+    result=fail
     grep -aE '^((ERROR|FAIL|[A-Za-z0-9.]*(Error|Exception)):|Timeout )' "$log" | cut -c1-200 || true
   fi
-  "$result" "$2: $(grep -a '^Ran ' "$log" || echo 'did not end'), $(grep -ac ' skipped ' "$log" || true) skipped"
+  "$result" "$2: $(grep -a '^Ran ' "$log" || echo 'did not finish'), $(grep -ac ' skipped ' "$log" || true) skipped"
 }
 
 if [ -n "${ETCD_PORT-}" ]; then

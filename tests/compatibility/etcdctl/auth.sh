@@ -1,17 +1,16 @@
 #!/usr/bin/env bash
-# Runs all of etcdctl's commands for users, roles and permissions against two servers, and shows where they print something
-# else.
+# Runs all of etcdctl's user, role and permission commands against two servers, and shows where the output differs.
 #
 #   tests/compatibility/etcdctl/auth.sh ETCD_URL BALSA_URL      such as http://127.0.0.1:12379 http://127.0.0.1:2379
 #
-# Both must be empty, and ask nobody for permissions.
+# Both must be empty and have authentication disabled.
 set -uo pipefail
-[ $# = 2 ] || { sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 2; }
+[ $# = 2 ] || { sed -n '2,6s/^# \{0,1\}//p' "$0"; exit 2; }
 export ETCDCTL_API=3
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# Keeps a command with its output and its exit code. Members say on which line of etcd's source a warning was written.
+# Records a command with its output and exit code. Warnings are stripped of their source locations.
 run() {
   local text code
   text=$(timeout 20 etcdctl --endpoints "$url" "$@" 2>&1); code=$?
@@ -82,7 +81,7 @@ scenario() {
 scenario "$1" "$work/etcd"
 scenario "$2" "$work/balsa"
 if diff -U2 "$work/etcd" "$work/balsa"; then
-  echo "the same $(grep -c '^-> ' "$work/etcd") times"
+  echo "identical output for $(grep -c '^-> ' "$work/etcd") commands"
 else
   exit 1
 fi

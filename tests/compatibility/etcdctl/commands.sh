@@ -1,56 +1,56 @@
 #!/usr/bin/env bash
-# Runs every command of etcdctl against three members, and the same ones against etcd, where what they print must be the
-# same: also the checksum of all changes, `etcdctl endpoint hashkv`.
+# Runs every etcdctl command against three members and against etcd. The output must be identical, including the
+# checksum of `etcdctl endpoint hashkv`.
 #
 #   tests/compatibility/etcdctl/commands.sh
 #
-# Needs etcd and etcdctl (Debian: apt install etcd-server etcd-client), or ETCD, the program to compare with. Takes some
-# two minutes, because `etcdctl check perf` writes for one. Left out are commands for users, roles and members, and
-# `migrate` and `completion`, which ask no server.
-set -muo pipefail # With job control, processes in the background heed SIGINT.
+# Needs etcd and etcdctl (Debian: apt install etcd-server etcd-client); ETCD overrides the path of etcd. Takes about two
+# minutes, of which `etcdctl check perf` takes one. It omits the user, role and member commands, and `migrate` and
+# `completion`, which contact no server.
+set -muo pipefail # With job control, processes in the background receive SIGINT.
 
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
 export ETCDCTL_API=3
 
 ctl() { etcdctl --endpoints "$url" "$@"; }
-# Prints a command and its answer, without what differs between clusters.
-say() {
+# Prints a command and its output, without the fields that differ between clusters.
+record() {
   printf '== %s\n' "$*"
   ctl "$@" 2>&1 | sed -E -e 's/"(cluster_id|member_id|raft_term)":[0-9]+,?//g' -e "s/$url/SERVER/g" \
     -e 's/^\{"level":"warn".*"error":/{"error":/'
   printf 'exit code %s\n' "${PIPESTATUS[0]}"
 }
-typed() { printf "$1" | say "${@:2}"; }
-# Waits until a file has a text.
+typed() { printf "$1" | record "${@:2}"; }
+# Waits until a file contains a text.
 until_in() { local _; for _ in $(seq 300); do grep -q -- "$2" "$1" 2>/dev/null && return; sleep 0.1; done; echo "no $2 in $1"; }
 
 keys() {
-  say put a 1
-  say put a 2 --prev-kv
-  say put b 'with blanks'
-  say put c 3
-  say put c --ignore-value
-  say get a
-  say get --prefix '' -w json
-  say get a z --keys-only --sort-by MODIFY --order DESCEND
-  say get a --rev 2 --print-value-only
-  say get --from-key b --limit 1
-  say get --prefix '' --limit 2 -w fields | sed -E '/"(ClusterID|MemberID|RaftTerm)"/d'
+  record put a 1
+  record put a 2 --prev-kv
+  record put b 'with blanks'
+  record put c 3
+  record put c --ignore-value
+  record get a
+  record get --prefix '' -w json
+  record get a z --keys-only --sort-by MODIFY --order DESCEND
+  record get a --rev 2 --print-value-only
+  record get --from-key b --limit 1
+  record get --prefix '' --limit 2 -w fields | sed -E '/"(ClusterID|MemberID|RaftTerm)"/d'
   typed 'value("a") = "2"\n\nput a 3\nput d 4\nget b\n\nget a\n\n' txn
   typed 'mod("a") = "1"\n\nput a 4\n\ndel d\n\n' txn
   typed 'value("a") = "3"\n\nput f 5\ndel b\nput e 5\n\n\n' txn
-  say del c --prev-kv
-  say del none
-  say endpoint hashkv
-  say endpoint hashkv --rev 5
-  say endpoint hashkv -w json
-  say endpoint hashkv --rev 99
-  say compaction 7
-  say compaction 9 --physical
-  say compaction 3
-  say get a --rev 3
-  say endpoint hashkv
+  record del c --prev-kv
+  record del none
+  record endpoint hashkv
+  record endpoint hashkv --rev 5
+  record endpoint hashkv -w json
+  record endpoint hashkv --rev 99
+  record compaction 7
+  record compaction 9 --physical
+  record compaction 3
+  record get a --rev 3
+  record endpoint hashkv
 }
 
 leases() {
@@ -58,17 +58,17 @@ leases() {
   lease=$(ctl lease grant 600 | cut -d ' ' -f 2)
   id=$lease
   {
-    say put --lease="$lease" l1 x
-    say put --lease="$lease" l0 y
-    say lease list
-    say lease keep-alive --once "$lease"
+    record put --lease="$lease" l1 x
+    record put --lease="$lease" l0 y
+    record lease list
+    record lease keep-alive --once "$lease"
     # etcd lists the keys of a lease in any order.
-    say lease timetolive --keys "$lease" | sed -E 's/remaining\([0-9]+s\)/remaining/; s/l1 l0/l0 l1/'
-    say lease revoke "$lease"
-    say lease revoke "$lease"
-    say lease timetolive "$lease"
+    record lease timetolive --keys "$lease" | sed -E 's/remaining\([0-9]+s\)/remaining/; s/l1 l0/l0 l1/'
+    record lease revoke "$lease"
+    record lease revoke "$lease"
+    record lease timetolive "$lease"
   } | sed "s/$id/LEASE/g"
-  say get --prefix l
+  record get --prefix l
 }
 
 watches() {
@@ -85,7 +85,7 @@ watches() {
 
 locks() {
   local elected
-  say lock mine -- echo locked
+  record lock mine -- echo locked
   etcdctl --endpoints "$url" elect e me >"$out/elect" 2>&1 &
   elected=$!
   until_in "$out/elect" me
@@ -93,7 +93,7 @@ locks() {
   sed 's/^e.*/KEY/' "$out/elect"
 }
 
-# Copies keys as they are written to the other member that is named.
+# Mirrors keys to another prefix as they are written.
 mirror() {
   local copying
   etcdctl --endpoints "$url" make-mirror --prefix m --dest-prefix copy "$url" >"$out/mirror" 2>&1 &
@@ -101,33 +101,33 @@ mirror() {
   ctl put m1 1 >/dev/null
   for _ in $(seq 300); do [ "$(ctl get copy1 --print-value-only)" = 1 ] && break; sleep 0.1; done
   kill "$copying"; wait "$copying" 2>/dev/null
-  say get copy1
+  record get copy1
 }
 
-upkeep() {
-  say endpoint health | sed -E 's/took = .*/took/'
-  say alarm list
-  say alarm disarm
-  say defrag
-  say snapshot save "$out/snapshot" | sed -E -e '/^\{/d' -e "s|$out||"
-  say snapshot status "$out/snapshot" -w json | sed -E -e 's/"(hash|totalKey|totalSize)":[0-9]+,?//g' -e "s|$out||"
+maintenance() {
+  record endpoint health | sed -E 's/took = .*/took/'
+  record alarm list
+  record alarm disarm
+  record defrag
+  record snapshot save "$out/snapshot" | sed -E -e '/^\{/d' -e "s|$out||"
+  record snapshot status "$out/snapshot" -w json | sed -E -e 's/"(hash|totalKey|totalSize)":[0-9]+,?//g' -e "s|$out||"
   ctl snapshot restore "$out/snapshot" --data-dir "$out/restored" >/dev/null 2>&1
   echo "restored: $?"
 }
 
 scenario() {
-  url=$1 out=$folder/$2
+  url=$1 out=$work_dir/$2
   mkdir "$out"
-  for part in keys leases watches locks mirror upkeep; do "$part" >"$out/$part.txt" 2>&1; done
+  for part in keys leases watches locks mirror maintenance; do "$part" >"$out/$part.txt" 2>&1; done
 }
 
 compare() {
   local part
-  for part in keys leases watches locks mirror upkeep; do
-    if diff "$folder/etcd/$part.txt" "$folder/balsa/$part.txt"; then
-      ok "$part: the same in $(wc -l <"$folder/etcd/$part.txt") lines"
+  for part in keys leases watches locks mirror maintenance; do
+    if diff "$work_dir/etcd/$part.txt" "$work_dir/balsa/$part.txt"; then
+      ok "$part: identical, $(wc -l <"$work_dir/etcd/$part.txt") lines"
     else
-      wrong "$part"
+      fail "$part"
     fi
   done
 }
@@ -137,13 +137,13 @@ works() {
   shift 2
   local printed
   printed=$(ctl "$@" 2>&1)
-  if grep -qE -- "$wanted" <<<"$printed"; then ok "$what"; else wrong "$what: $printed"; fi
+  if grep -qE -- "$wanted" <<<"$printed"; then ok "$what"; else fail "$what: $printed"; fi
 }
 
 fill() {
   local number
   for number in $(seq 40); do
-    head -c 1000000 /dev/zero | tr '\0' x | ctl put "fill/$number" >/dev/null 2>"$folder/full" || return
+    head -c 1000000 /dev/zero | tr '\0' x | ctl put "fill/$number" >/dev/null 2>"$work_dir/full" || return
   done
 }
 
@@ -151,42 +151,42 @@ begin
 start_three --set limits.store_bytes_max=30000000
 step 'Start etcd'
 take_port; etcd_url=$host:$port; take_port
-"${ETCD:-etcd}" --data-dir "$folder/etcd-data" --log-level error --listen-client-urls "http://$etcd_url" \
-  --advertise-client-urls "http://$etcd_url" --listen-peer-urls "http://$host:$port" >"$folder/etcd.log" 2>&1 9>&- &
+"${ETCD:-etcd}" --data-dir "$work_dir/etcd-data" --log-level error --listen-client-urls "http://$etcd_url" \
+  --advertise-client-urls "http://$etcd_url" --listen-peer-urls "http://$host:$port" >"$work_dir/etcd.log" 2>&1 9>&- &
 etcd=$!
 trap 'result=$?; kill "$etcd"; finish "$result"' EXIT
-await 'etcd serves' curl -sf -o "$folder/health" "http://$etcd_url/health"
+await 'etcd serves' curl -sf -o "$work_dir/health" "http://$etcd_url/health"
 
 step 'The same commands for both'
 scenario "$etcd_url" etcd
 scenario "$(client 2)" balsa
 compare
 
-step 'Commands for a group'
+step 'Cluster commands'
 all=$(client 1),$(client 2),$(client 3)
 url=$all
 works 'all members are healthy' "$(client 3) is healthy" endpoint health
 works 'one of them leads' 'true, false' endpoint status
-works 'the members of the group are listed' "started, .*http://$(client 3)" member list
+works 'the members are listed' "started, .*http://$(client 3)" member list
 hashes=$(ctl endpoint hashkv | cut -d ' ' -f 2 | sort -u)
-[ "$(wc -l <<<"$hashes")" = 1 ] && ok "all have the hash $hashes" || wrong "hashes differ: $hashes"
+[ "$(wc -l <<<"$hashes")" = 1 ] && ok "all have the hash $hashes" || fail "hashes differ: $hashes"
 agree_on_a_leader
 next=$((leader % 3 + 1))
 works 'another member leads' 'Leadership transferred' move-leader "$next"
 await 'they follow it' agree_on_a_leader
-works 'it says its version' '3\.' version
+works 'the version is reported' '3\.' version
 
 step 'A full store'
 fill
-grep -q 'database space exceeded' "$folder/full" && ok 'puts are refused' || wrong 'puts go on'
+grep -q 'database space exceeded' "$work_dir/full" && ok 'puts are rejected' || fail 'puts are still accepted'
 works 'there is an alarm' 'alarm:NOSPACE' alarm list
-works 'the status says so' 'alarm:NOSPACE' endpoint status -w json
-ctl alarm disarm >/dev/null && ok 'the alarm can be disarmed' || wrong 'it cannot be disarmed'
+works 'the status shows the alarm' 'alarm:NOSPACE' endpoint status -w json
+ctl alarm disarm >/dev/null && ok 'the alarm can be disarmed' || fail 'it cannot be disarmed'
 ctl del --prefix fill/ >/dev/null
-[ -z "$(ctl alarm list)" ] && ok 'it is over when keys are deleted' || wrong 'the alarm stays'
-works 'puts go on' OK put a b
+[ -z "$(ctl alarm list)" ] && ok 'deleting keys clears the alarm' || fail 'the alarm stays'
+works 'puts are accepted again' OK put a b
 
-step 'Checks that take long'
+step 'Long-running checks'
 url=$(client 1)
 works 'the performance is checked' 'Throughput is' check perf --load s
 works 'the memory is checked' 'memory used' check datascale --load s

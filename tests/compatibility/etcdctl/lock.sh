@@ -4,15 +4,15 @@
 #
 #   tests/compatibility/etcdctl/lock.sh ETCD_URL BALSA_URL      such as http://127.0.0.1:12379 http://127.0.0.1:2379
 #
-# Both must be empty. Numbers of leases are not compared.
-set -muo pipefail # With job control, processes in the background heed SIGINT.
-[ $# = 2 ] || { sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 2; }
+# Both must be empty. Lease ids are not compared.
+set -muo pipefail # With job control, processes in the background receive SIGINT.
+[ $# = 2 ] || { sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 2; }
 export ETCDCTL_API=3
 work=${KEEP_IN:-$(mktemp -d)}
 [ -n "${KEEP_IN:-}" ] || trap 'rm -rf "$work"' EXIT
 
 # Waits until a command succeeds, half a minute at most.
-await() { for _ in $(seq 300); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done; echo "in vain: $*" >&2; return 1; }
+await() { for _ in $(seq 300); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done; echo "timed out: $*" >&2; return 1; }
 
 ctl() { etcdctl --endpoints "$url" "$@"; }
 keys() { ctl get --prefix "$1/" --keys-only | grep -c .; }
@@ -29,7 +29,7 @@ field() { sed -E "s/.*\"$1\":\"([^\"]*)\".*/\1/" | command base64 -d; }
 locks() {
   ctl lock a -- sh -c 'exit 7'; echo "exit code $?"
   ctl lock a -- sh -c 'echo "$ETCD_LOCK_KEY" | cut -d/ -f1; [ "$ETCD_LOCK_REV" -gt 1 ] && echo has a revision'
-  # Three clients: etcdctl holds the lock, one of the service waits, and then another etcdctl.
+  # Three clients: etcdctl holds the lock, a client of the lock service waits, and then another etcdctl.
   ctl lock a -- sh -c "echo first has it; while [ ! -e '$out/go' ]; do sleep 0.1; done" & await has_keys a 1
   { call lock/lock name a | field key >"$out/key"; echo second has it; } & await has_keys a 2
   ctl lock a -- echo third has it & await has_keys a 3
@@ -63,7 +63,7 @@ scenario() {
 scenario "$1" "$work/etcd"
 scenario "$2" "$work/balsa"
 if diff "$work/etcd/all" "$work/balsa/all"; then
-  echo "the same in $(wc -l <"$work/etcd/all") lines"
+  echo "identical output, $(wc -l <"$work/etcd/all") lines"
 else
   exit 1
 fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Changes a group of three with `etcdctl member`, at followers and at the leader, while members are killed.
+# Reconfigures a three-member cluster with `etcdctl member`, through followers and the leader, while members are killed.
 #
 #   tests/compatibility/etcdctl/members.sh
 #
@@ -10,14 +10,14 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
 export ETCDCTL_API=3
 
-# Asks one member: ctl ID COMMAND...
+# Runs etcdctl against one member: ctl ID COMMAND...
 ctl() {
   local id=$1
   shift
   etcdctl --endpoints "$(client "$id")" --command-timeout 60s "$@" 2>&1
 }
 
-# A member that runs and does not lead.
+# Prints the id of a running follower.
 follower() {
   local id
   for id in "${!pids[@]}"; do
@@ -28,7 +28,7 @@ follower() {
 
 # The last command printed this: prints TEXT
 prints() {
-  if grep -qF -- "$1" <<<"$output"; then ok "prints $1"; else wrong "should print $1, and printed $output"; fi
+  if grep -qF -- "$1" <<<"$output"; then ok "prints $1"; else fail "expected $1, got $output"; fi
 }
 
 # Adds a member through another one, and sets `new` to its id: add THROUGH [OPTION...]
@@ -96,7 +96,7 @@ await 'the new one votes' lists "$leader" "^$new, started, .*, false"
 step 'Kill the leader while members are added'
 through=$(follower)
 for number in 1 2 3 4 5 6; do
-  ctl "$through" member add "late-$number" --peer-urls "http://127.0.0.1:$number" >"$folder/add-$number.txt" &
+  ctl "$through" member add "late-$number" --peer-urls "http://127.0.0.1:$number" >"$work_dir/add-$number.txt" &
   adding=$!
   [ "$number" != 3 ] || kill_member "$leader"
   wait "$adding" || true
@@ -105,10 +105,10 @@ await 'the others follow one leader' agree_on_a_leader
 output=$(ctl "$through" member list)
 for number in 1 2 3 4 5 6; do
   count=$(grep -c "http://127.0.0.1:$number," <<<"$output" || true)
-  if grep -q 'added to cluster' "$folder/add-$number.txt"; then
-    [ "$count" = 1 ] && ok "member at :$number is there" || wrong "member at :$number is there $count times"
+  if grep -q 'added to cluster' "$work_dir/add-$number.txt"; then
+    [ "$count" = 1 ] && ok "member at :$number is there" || fail "member at :$number is there $count times"
   else
-    [ "$count" -le 1 ] && ok "$(cut -c 1-200 "$folder/add-$number.txt" | tail -n 1): there are $count" || wrong "$count members at :$number"
+    [ "$count" -le 1 ] && ok "$(cut -c 1-200 "$work_dir/add-$number.txt" | tail -n 1): there are $count" || fail "$count members at :$number"
   fi
 done
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Takes data from Balsa to etcd and back: etcdctl saves a snapshot of Balsa, etcd serves it, etcdctl saves one there, and
+# Moves data from Balsa to etcd and back: etcdctl saves a snapshot of Balsa, etcd serves it, etcdctl saves one there, and
 # Balsa serves that. Each time the keys, their history, leases and watches must be the same.
 #
 #   tests/compatibility/etcdctl/snapshot.sh
@@ -12,7 +12,7 @@ set -euo pipefail
 export ETCDCTL_API=3
 
 ctl() {
-  etcdctl --endpoints "$url" "$@" 2>>"$folder/etcdctl.log"
+  etcdctl --endpoints "$url" "$@" 2>>"$work_dir/etcdctl.log"
 }
 
 # Everything that must be the same everywhere.
@@ -37,11 +37,11 @@ fill() {
 }
 
 compare() {
-  content >"$folder/$1"
-  if diff "$folder/balsa" "$folder/$1"; then
-    ok "$2, $(wc -l <"$folder/$1") lines"
+  content >"$work_dir/$1"
+  if diff "$work_dir/balsa" "$work_dir/$1"; then
+    ok "$2, $(wc -l <"$work_dir/$1") lines"
   else
-    wrong "$2"
+    fail "$2"
   fi
 }
 
@@ -50,30 +50,30 @@ start_three
 url=$(client 1)
 step 'Save a snapshot of Balsa'
 fill >/dev/null
-content >"$folder/balsa"
-ctl snapshot save "$folder/of-balsa"
-ctl snapshot status "$folder/of-balsa"
+content >"$work_dir/balsa"
+ctl snapshot save "$work_dir/of-balsa"
+ctl snapshot status "$work_dir/of-balsa"
 
 step 'Serve it with etcd'
-ctl snapshot restore "$folder/of-balsa" --data-dir "$folder/etcd"
+ctl snapshot restore "$work_dir/of-balsa" --data-dir "$work_dir/etcd"
 take_port
 url=$host:$port
 take_port
-etcd --data-dir "$folder/etcd" --log-level error --listen-client-urls "http://$url" \
+etcd --data-dir "$work_dir/etcd" --log-level error --listen-client-urls "http://$url" \
   --advertise-client-urls "http://$url" --listen-peer-urls "http://$host:$port" \
-  >"$folder/etcd.log" 2>&1 9>&- &
+  >"$work_dir/etcd.log" 2>&1 9>&- &
 etcd=$!
 trap 'result=$?; kill "$etcd"; finish "$result"' EXIT
-await 'etcd serves' curl -sf -o "$folder/health" "http://$url/health"
+await 'etcd serves' curl -sf -o "$work_dir/health" "http://$url/health"
 compare etcd-content 'etcd has what Balsa had'
-ctl snapshot save "$folder/of-etcd"
+ctl snapshot save "$work_dir/of-etcd"
 
 step 'Serve that with Balsa'
-"$balsa" snapshot restore "$folder/of-etcd" --skip-revisions 0 --data-dir "$folder/again" \
+"$balsa" snapshot restore "$work_dir/of-etcd" --skip-revisions 0 --data-dir "$work_dir/again" \
   --listen-addr "$host:0" --set cluster.name=again 9>&-
 take_port
 url=$host:$port
-"$balsa" serve --exit-on-stdin-eof --data-dir "$folder/again" --listen-addr "$host:0" --http-port "$port" \
-  --set cluster.name=again <"$folder/lifeline" >"$folder/again.log" 2>&1 9>&- &
-await 'Balsa serves' curl -sf -o "$folder/health" "http://$url/health"
+"$balsa" serve --exit-on-stdin-eof --data-dir "$work_dir/again" --listen-addr "$host:0" --http-port "$port" \
+  --set cluster.name=again <"$work_dir/lifeline" >"$work_dir/again.log" 2>&1 9>&- &
+await 'Balsa serves' curl -sf -o "$work_dir/health" "http://$url/health"
 compare again-content 'Balsa has what etcd had'

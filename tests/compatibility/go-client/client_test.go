@@ -13,14 +13,13 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// answerMax is how long any call may take, and any wait.
-const answerMax = 30 * time.Second
+// timeout limits every call and every wait.
+const timeout = 30 * time.Second
 
-// usersAreOn says that the script beside this has made the users root and ann, who may use the keys below app/.
-var usersAreOn = os.Getenv("USERS") == "on"
+// authEnabled means that run.sh has created the users root and ann, who has access to the prefix app/.
+var authEnabled = os.Getenv("USERS") == "on"
 
-// open connects to the members that ENDPOINTS names, with commas between them: over TLS with CA_FILE, and as ann when
-// there are users.
+// open connects to the comma-separated ENDPOINTS: over TLS if CA_FILE is set, and as ann if authentication is enabled.
 func open(t *testing.T) *clientv3.Client {
 	t.Helper()
 	return openAs(t, "ann", "word")
@@ -35,7 +34,7 @@ func openOne(t *testing.T, number int) *clientv3.Client {
 	return client
 }
 
-// openRoot connects as one who may do everything.
+// openRoot connects with full permissions.
 func openRoot(t *testing.T) *clientv3.Client {
 	t.Helper()
 	return openAs(t, "root", "secret")
@@ -53,7 +52,7 @@ func openAs(t *testing.T, user, password string) *clientv3.Client {
 
 func settings(t *testing.T, user, password string) clientv3.Config {
 	t.Helper()
-	config := clientv3.Config{Endpoints: strings.Split(os.Getenv("ENDPOINTS"), ","), DialTimeout: answerMax}
+	config := clientv3.Config{Endpoints: strings.Split(os.Getenv("ENDPOINTS"), ","), DialTimeout: timeout}
 	if file := os.Getenv("CA_FILE"); file != "" {
 		pem, err := os.ReadFile(file)
 		if err != nil {
@@ -61,25 +60,25 @@ func settings(t *testing.T, user, password string) clientv3.Config {
 		}
 		authorities := x509.NewCertPool()
 		if !authorities.AppendCertsFromPEM(pem) {
-			t.Fatalf("%s holds no certificate", file)
+			t.Fatalf("%s contains no certificate", file)
 		}
 		config.TLS = &tls.Config{RootCAs: authorities}
 	}
-	if usersAreOn {
+	if authEnabled {
 		config.Username, config.Password = user, password
 	}
 	return config
 }
 
-// within ends what a test waits for in vain.
+// within returns a context that expires after the timeout.
 func within(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), answerMax)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// folder is where a test has its keys. It is empty at first.
-func folder(t *testing.T, client *clientv3.Client) string {
+// emptyPrefix returns the key prefix of a test, after deleting its keys.
+func emptyPrefix(t *testing.T, client *clientv3.Client) string {
 	t.Helper()
 	prefix := "app/" + t.Name() + "/"
 	if _, err := client.Delete(within(t), prefix, clientv3.WithPrefix()); err != nil {
@@ -91,27 +90,27 @@ func folder(t *testing.T, client *clientv3.Client) string {
 // put returns the revision of the write.
 func put(t *testing.T, kv clientv3.KV, key, value string, options ...clientv3.OpOption) int64 {
 	t.Helper()
-	answer, err := kv.Put(within(t), key, value, options...)
+	response, err := kv.Put(within(t), key, value, options...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer.Header.Revision
+	return response.Header.Revision
 }
 
-// get returns the pairs as "key=value", with spaces between them and without the prefix of the keys.
+// get returns the key-values as space-separated "key=value", without the key prefix.
 func get(t *testing.T, kv clientv3.KV, prefix, key string, options ...clientv3.OpOption) string {
 	t.Helper()
-	answer, err := kv.Get(within(t), prefix+key, options...)
+	response, err := kv.Get(within(t), prefix+key, options...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return show(prefix, answer.Kvs)
+	return show(prefix, response.Kvs)
 }
 
-func show(prefix string, pairs []*mvccpb.KeyValue) string {
+func show(prefix string, kvs []*mvccpb.KeyValue) string {
 	var texts []string
-	for _, pair := range pairs {
-		texts = append(texts, strings.TrimPrefix(string(pair.Key), prefix)+"="+string(pair.Value))
+	for _, kv := range kvs {
+		texts = append(texts, strings.TrimPrefix(string(kv.Key), prefix)+"="+string(kv.Value))
 	}
 	return strings.Join(texts, " ")
 }
@@ -119,26 +118,26 @@ func show(prefix string, pairs []*mvccpb.KeyValue) string {
 func expect(t *testing.T, found, wanted string) {
 	t.Helper()
 	if found != wanted {
-		t.Fatalf("is %q, and should be %q", found, wanted)
+		t.Fatalf("got %q, want %q", found, wanted)
 	}
 }
 
-// next waits for something that is sent.
+// next receives one value from a channel.
 func next[T any](t *testing.T, from <-chan T) T {
 	t.Helper()
 	select {
 	case value, open := <-from:
 		if !open {
-			t.Fatal("nothing more is sent")
+			t.Fatal("the channel was closed")
 		}
 		return value
-	case <-time.After(answerMax):
-		t.Fatalf("nothing is sent within %s", answerMax)
+	case <-time.After(timeout):
+		t.Fatalf("received nothing within %s", timeout)
 	}
 	panic("unreachable")
 }
 
-// events returns a function that waits for the next event of a watch. An answer may hold several.
+// events returns a function that waits for the next event of a watch. A response may contain several.
 func events(t *testing.T, changes clientv3.WatchChan) func() *clientv3.Event {
 	var waiting []*clientv3.Event
 	return func() *clientv3.Event {

@@ -25,9 +25,9 @@ func session(t *testing.T) *concurrency.Session {
 	return s
 }
 
-func TestKeysEndWithTheirSession(t *testing.T) {
+func TestKeysAreDeletedWithTheirSession(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	s := session(t)
 	put(t, client, at+"a", "1", clientv3.WithLease(s.Lease()))
 	if err := s.Close(); err != nil {
@@ -37,13 +37,13 @@ func TestKeysEndWithTheirSession(t *testing.T) {
 	select {
 	case <-s.Done():
 	case <-within(t).Done():
-		t.Fatal("the session does not end")
+		t.Fatal("the session did not close")
 	}
 }
 
-func TestOneHoldsTheMutexAtATime(t *testing.T) {
+func TestTheMutexIsExclusive(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	put(t, client, at+"count", "0")
 	const contenders, rounds = 5, 20
 	var holders atomic.Int32
@@ -54,11 +54,11 @@ func TestOneHoldsTheMutexAtATime(t *testing.T) {
 		if others := holders.Add(1) - 1; others != 0 {
 			return fmt.Errorf("%d others hold the mutex, too", others)
 		}
-		answer, err := client.Get(within(t), at+"count")
+		response, err := client.Get(within(t), at+"count")
 		if err != nil {
 			return err
 		}
-		count, err := strconv.Atoi(string(answer.Kvs[0].Value))
+		count, err := strconv.Atoi(string(response.Kvs[0].Value))
 		if err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func TestOneHoldsTheMutexAtATime(t *testing.T) {
 }
 
 func TestTryLockDoesNotWait(t *testing.T) {
-	at := folder(t, open(t))
+	at := emptyPrefix(t, open(t))
 	one, two := concurrency.NewMutex(session(t), at), concurrency.NewMutex(session(t), at)
 	if err := one.TryLock(within(t)); err != nil {
 		t.Fatal(err)
@@ -103,8 +103,8 @@ func TestTryLockDoesNotWait(t *testing.T) {
 	}
 }
 
-func TestTheMutexPassesOnWhenItsHolderIsGone(t *testing.T) {
-	at := folder(t, open(t))
+func TestTheMutexIsReleasedWhenItsLeaseExpires(t *testing.T) {
+	at := emptyPrefix(t, open(t))
 	holder := session(t)
 	if err := concurrency.NewMutex(holder, at).Lock(within(t)); err != nil {
 		t.Fatal(err)
@@ -118,7 +118,7 @@ func TestTheMutexPassesOnWhenItsHolderIsGone(t *testing.T) {
 
 func TestElection(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	one, two := concurrency.NewElection(session(t), at), concurrency.NewElection(session(t), at)
 	if _, err := one.Leader(within(t)); !errors.Is(err, concurrency.ErrElectionNoLeader) {
 		t.Fatalf("the leader before the first campaign: %v", err)
@@ -140,7 +140,7 @@ func TestElection(t *testing.T) {
 	}
 	select {
 	case err := <-won:
-		t.Fatalf("the second one wins beside the first one: %v", err)
+		t.Fatalf("the second candidate won while the first was the leader: %v", err)
 	default:
 	}
 	if err := one.Resign(within(t)); err != nil {
@@ -151,7 +151,7 @@ func TestElection(t *testing.T) {
 	}
 	expect(t, string(next(t, leaders).Kvs[0].Value), "two")
 	if err := one.Proclaim(within(t), "one"); !errors.Is(err, concurrency.ErrElectionNotLeader) {
-		t.Fatalf("a word of who has resigned: %v", err)
+		t.Fatalf("a proclamation after resigning: %v", err)
 	}
 }
 
@@ -160,7 +160,7 @@ func TestConcurrentTransfersKeepTheSum(t *testing.T) {
 	for _, isolation := range []concurrency.Isolation{concurrency.SerializableSnapshot, concurrency.Serializable} {
 		t.Run(fmt.Sprintf("isolation %d", isolation), func(t *testing.T) {
 			client := openOne(t, 0)
-			at := folder(t, client)
+			at := emptyPrefix(t, client)
 			account := func(i int) string { return fmt.Sprintf("%s%d", at, i%accounts) }
 			for i := range accounts {
 				put(t, client, account(i), strconv.Itoa(each))

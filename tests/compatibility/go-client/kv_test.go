@@ -16,7 +16,7 @@ import (
 
 func TestKeysHaveAHistory(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	first := put(t, client, at+"a", "1")
 	put(t, client, at+"a", "2")
 	put(t, client, at+"b", "3")
@@ -30,19 +30,19 @@ func TestKeysHaveAHistory(t *testing.T) {
 		clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortDescend)), "c=4 b=3")
 	expect(t, get(t, client, at, "", clientv3.WithPrefix(), clientv3.WithMinModRev(first+2)), "b=3 c=4")
 
-	answer, err := client.Delete(within(t), at+"a", clientv3.WithRange(at+"c"), clientv3.WithPrevKV())
+	response, err := client.Delete(within(t), at+"a", clientv3.WithRange(at+"c"), clientv3.WithPrevKV())
 	if err != nil {
 		t.Fatal(err)
 	}
-	expect(t, show(at, answer.PrevKvs), "a=2 b=3")
+	expect(t, show(at, response.PrevKvs), "a=2 b=3")
 	expect(t, get(t, client, at, "", clientv3.WithPrefix()), "c=4")
 }
 
 func TestTransactions(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	transfer := func() string {
-		answer, err := client.Txn(within(t)).
+		response, err := client.Txn(within(t)).
 			If(clientv3.Compare(clientv3.CreateRevision(at+"a"), "=", 0)).
 			Then(clientv3.OpPut(at+"a", "1"), clientv3.OpGet(at+"a")).
 			Else(clientv3.OpTxn(
@@ -53,7 +53,7 @@ func TestTransactions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return fmt.Sprint(answer.Succeeded) + " " + get(t, client, at, "a")
+		return fmt.Sprint(response.Succeeded) + " " + get(t, client, at, "a")
 	}
 	expect(t, transfer(), "true a=1")
 	expect(t, transfer(), "false a=2")
@@ -65,9 +65,9 @@ func TestTransactions(t *testing.T) {
 	}
 }
 
-func TestWatchShowsWhatWasThere(t *testing.T) {
+func TestWatchIncludesPreviousValues(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	first := put(t, client, at+"a", "1")
 	change := events(t, client.Watch(within(t), at, clientv3.WithPrefix(), clientv3.WithPrevKV(), clientv3.WithRev(first)))
 	put(t, client, at+"a", "2")
@@ -85,10 +85,10 @@ func TestWatchShowsWhatWasThere(t *testing.T) {
 	}
 }
 
-func TestWatchTellsItsProgress(t *testing.T) {
+func TestWatchReportsProgress(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
-	// Requests of progress go to the streams of this context.
+	at := emptyPrefix(t, client)
+	// Progress requests go to the streams of this context.
 	ctx := within(t)
 	changes := client.Watch(ctx, at+"a", clientv3.WithCreatedNotify())
 	next(t, changes)
@@ -99,7 +99,7 @@ func TestWatchTellsItsProgress(t *testing.T) {
 		}
 		change := next(t, changes)
 		if !change.IsProgressNotify() {
-			t.Fatalf("not a word on progress: %v", change)
+			t.Fatalf("not a progress notification: %v", change)
 		}
 		if change.Header.Revision >= other {
 			return
@@ -107,9 +107,9 @@ func TestWatchTellsItsProgress(t *testing.T) {
 	}
 }
 
-func TestCompactionEndsOnlyWatchesThatNeedTheHistory(t *testing.T) {
+func TestCompactionCancelsOnlyWatchesThatNeedTheHistory(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	old := put(t, client, at+"a", "1")
 	current := events(t, client.Watch(within(t), at+"a", clientv3.WithRev(old)))
 	expect(t, string(current().Kv.Value), "1")
@@ -133,7 +133,7 @@ func TestCompactionEndsOnlyWatchesThatNeedTheHistory(t *testing.T) {
 
 func TestAKeyLivesAsLongAsItsLeaseIsKeptAlive(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	lease, err := client.Grant(within(t), 3)
 	if err != nil {
 		t.Fatal(err)
@@ -166,7 +166,7 @@ func TestAKeyLivesAsLongAsItsLeaseIsKeptAlive(t *testing.T) {
 
 func TestNamespace(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	kv := namespace.NewKV(client, at)
 	first := put(t, kv, "a", "1")
 	expect(t, get(t, client, at, "", clientv3.WithPrefix()), "a=1")
@@ -179,28 +179,28 @@ func TestNamespace(t *testing.T) {
 
 func TestReadsNeverGoBack(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	kv := ordering.NewKV(client, ordering.NewOrderViolationSwitchEndpointClosure(client))
 	last := int64(0)
 	for i := range 200 {
 		put(t, kv, at+"a", fmt.Sprint(i))
-		answer, err := kv.Get(within(t), at+"a", clientv3.WithSerializable())
+		response, err := kv.Get(within(t), at+"a", clientv3.WithSerializable())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if answer.Header.Revision < last {
-			t.Fatalf("revision %d after %d", answer.Header.Revision, last)
+		if response.Header.Revision < last {
+			t.Fatalf("revision %d after %d", response.Header.Revision, last)
 		}
-		last = answer.Header.Revision
+		last = response.Header.Revision
 	}
 }
 
 func TestMirror(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	// More than the syncer reads at a time.
-	const pairs = 2500
-	for first := 0; first < pairs; first += 100 {
+	const keyCount = 2500
+	for first := 0; first < keyCount; first += 100 {
 		var puts []clientv3.Op
 		for i := first; i < first+100; i++ {
 			puts = append(puts, clientv3.OpPut(fmt.Sprintf("%s%04d", at, i), "1"))
@@ -215,8 +215,8 @@ func TestMirror(t *testing.T) {
 	for page := range pages {
 		found += len(page.Kvs)
 	}
-	if err := <-errs; err != nil || found != pairs {
-		t.Fatalf("%d pairs, %v", found, err)
+	if err := <-errs; err != nil || found != keyCount {
+		t.Fatalf("%d keys, %v", found, err)
 	}
 	update := events(t, syncer.SyncUpdates(within(t)))
 	put(t, client, at+"new", "2")
@@ -225,7 +225,7 @@ func TestMirror(t *testing.T) {
 
 func TestLeasingCacheSeesTheChangesOfOthers(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	one, closeOne, err := leasing.NewKV(open(t), at+"leases/")
 	if err != nil {
 		t.Fatal(err)
@@ -248,7 +248,7 @@ func TestClientLearnsTheMembers(t *testing.T) {
 	if err := client.Sync(within(t)); err != nil {
 		t.Fatal(err)
 	}
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	for _, endpoint := range client.Endpoints() {
 		status, err := client.Status(within(t), endpoint)
 		if err != nil || status.Leader == 0 {

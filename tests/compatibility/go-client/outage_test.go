@@ -13,13 +13,13 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// outageSeconds is longer than it takes until the script beside this kills a member.
+// outageSeconds is longer than run.sh waits before it kills a member.
 const outageSeconds = 12
 
-// A member may be killed meanwhile. A write that it does not answer is sent again; everything else is the client's business.
-func TestClientsGoOnWithoutAMember(t *testing.T) {
+// A member may be killed during this test. The test retries writes that fail; the client must handle everything else.
+func TestClientsSurviveTheLossOfAMember(t *testing.T) {
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	s := session(t)
 	mutex := concurrency.NewMutex(s, at+"mutex")
 	if err := mutex.Lock(within(t)); err != nil {
@@ -33,7 +33,7 @@ func TestClientsGoOnWithoutAMember(t *testing.T) {
 		value := strconv.Itoa(last + 1)
 		_, err := client.Put(within(t), at+"count", value)
 		if isUnavailable(err) {
-			t.Logf("sent again: %v", err)
+			t.Logf("retrying: %v", err)
 			continue
 		}
 		if err != nil {
@@ -45,7 +45,7 @@ func TestClientsGoOnWithoutAMember(t *testing.T) {
 	}
 	t.Logf("%d writes", last)
 
-	// Each value once, or twice if it was sent again.
+	// Each value once, or twice if it was retried.
 	for seen := -1; seen < last; {
 		value, err := strconv.Atoi(string(change().Kv.Value))
 		if err != nil || value != seen && value != seen+1 {
@@ -55,7 +55,7 @@ func TestClientsGoOnWithoutAMember(t *testing.T) {
 	}
 	select {
 	case <-s.Done():
-		t.Fatal("the session has ended")
+		t.Fatal("the session has expired")
 	default:
 	}
 	if err := mutex.Unlock(within(t)); err != nil {

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Tests of etcd's own Go client with its packages for locks, elections and transactions, against three members: all of
-# them, while a follower is killed, and with TLS and users.
+# them, while a follower is killed, and with TLS and authentication.
 #
 #   tests/compatibility/go-client/run.sh
 #
-# Needs Go 1.26 or newer, which fetches the client, and openssl. scripts/cluster.sh lists the variables that it reads. With
-# ENDPOINTS, the tests run once against servers that are there already, such as etcd.
+# Needs Go 1.26 or newer, which fetches the client, and openssl. scripts/cluster.sh lists the environment variables. With
+# ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
@@ -15,14 +15,14 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
 build_tests() {
   step "Fetch etcd's client and build its tests"
-  (cd "$here" && go test -c -o "$folder/tests" .) 9>&-
+  (cd "$here" && go test -c -o "$work_dir/tests" .) 9>&-
 }
 
 # Runs the tests: run_tests ENDPOINTS WHAT [OPTION...]
 run_tests() {
-  local endpoints=$1 what=$2 log=$folder/tests-${2// /-}.txt result=ok
+  local endpoints=$1 what=$2 log=$work_dir/tests-${2// /-}.txt result=ok
   shift 2
-  ENDPOINTS=$endpoints "$folder/tests" -test.v -test.timeout 10m "$@" >"$log" 2>&1 9>&- || result=wrong
+  ENDPOINTS=$endpoints "$work_dir/tests" -test.v -test.timeout 10m "$@" >"$log" 2>&1 9>&- || result=fail
   [ "$result" = ok ] || grep -E -B 5 '^ *--- FAIL|^panic' "$log" || true
   "$result" "$what: $(grep -cE '^--- PASS' "$log" || true) tests passed"
 }
@@ -30,7 +30,7 @@ run_tests() {
 if [ -n "${ENDPOINTS-}" ]; then
   begin_checks
   build_tests
-  run_tests "$ENDPOINTS" 'servers that were there'
+  run_tests "$ENDPOINTS" 'existing servers'
   exit
 fi
 
@@ -42,10 +42,10 @@ step 'Run all tests'
 run_tests "$all" 'three members'
 step 'Run one while a follower is killed'
 kill_a_follower_soon
-run_tests "$all" "member $killed is killed" -test.run TestClientsGoOnWithoutAMember
+run_tests "$all" "member $killed is killed" -test.run TestClientsSurviveTheLossOfAMember
 await_kill
-end_three
+stop_three
 
-start_three_with_users
-step 'Run all tests with TLS and users'
-run_tests "$all" 'TLS and users'
+start_three_with_auth
+step 'Run all tests with TLS and authentication'
+run_tests "$all" 'TLS and authentication'

@@ -9,17 +9,17 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-func onlyWithUsers(t *testing.T) {
+func requireAuth(t *testing.T) {
 	t.Helper()
-	if !usersAreOn {
-		t.Skip("there are no users")
+	if !authEnabled {
+		t.Skip("authentication is disabled")
 	}
 }
 
-func TestAUserMayDoWhatHisRolePermits(t *testing.T) {
-	onlyWithUsers(t)
+func TestRolesLimitWhatAUserMayDo(t *testing.T) {
+	requireAuth(t)
 	client := open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	put(t, client, at+"a", "1")
 	put(t, openRoot(t), "secret", "1")
 
@@ -55,18 +55,18 @@ func TestAUserMayDoWhatHisRolePermits(t *testing.T) {
 	expect(t, get(t, openRoot(t), "", "secret"), "secret=1")
 }
 
-func TestAWrongPasswordIsRefused(t *testing.T) {
-	onlyWithUsers(t)
+func TestAWrongPasswordIsRejected(t *testing.T) {
+	requireAuth(t)
 	if client, err := clientv3.New(settings(t, "ann", "guess")); !errors.Is(err, rpctypes.ErrAuthFailed) {
 		t.Fatalf("is %v, %v", client, err)
 	}
 }
 
-// Each change makes the tokens of all clients older than the users. They must not notice.
-func TestClientsGoOnWhileRolesChange(t *testing.T) {
-	onlyWithUsers(t)
+// Each change invalidates the tokens of all clients, which must log in again transparently.
+func TestClientsSurviveRoleChanges(t *testing.T) {
+	requireAuth(t)
 	root, client := openRoot(t), open(t)
-	at := folder(t, client)
+	at := emptyPrefix(t, client)
 	put(t, root, "shared", "1")
 	for range 5 {
 		if _, err := root.RoleGrantPermission(within(t), "app", "shared", "", clientv3.PermissionType(clientv3.PermRead)); err != nil {

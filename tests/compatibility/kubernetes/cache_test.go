@@ -34,7 +34,7 @@ func podFields(object runtime.Object) (labels.Set, fields.Set, error) {
 
 func nodeOf(pod runtime.Object) string { return pod.(*example.Pod).Spec.NodeName }
 
-// openCache opens the watch cache through which an API server reads, before a store on servers without keys.
+// openCache opens the API server's watch cache in front of an empty store.
 func openCache(t *testing.T, keyOf func(runtime.Object) (string, error)) *apiStorage {
 	t.Helper()
 	s := openStore(t, "/registry")
@@ -74,8 +74,8 @@ func openCache(t *testing.T, keyOf func(runtime.Object) (string, error)) *apiSto
 	return s
 }
 
-// awaitProgressRequests expects servers of a version that an API server asks for the progress of its watches. Otherwise
-// it would send consistent reads past its cache.
+// awaitProgressRequests waits until the API server considers the servers' version recent enough for watch progress
+// requests. Otherwise consistent reads would bypass its cache.
 func awaitProgressRequests(t *testing.T) {
 	t.Helper()
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
@@ -83,12 +83,12 @@ func awaitProgressRequests(t *testing.T) {
 			return
 		}
 		if time.Now().After(deadline) {
-			t.Fatal("the API server would not ask these servers for the progress of watches")
+			t.Fatal("the API server would not send watch progress requests to these servers")
 		}
 	}
 }
 
-// followed is a cache that has read every object which its user has created.
+// followed is a cache whose Create returns only after the cache has seen the object.
 type followed struct{ storage.Interface }
 
 func (f followed) Create(ctx context.Context, key string, object, created runtime.Object, ttl uint64) error {

@@ -51,8 +51,7 @@ func newCodec() runtime.Codec {
 func newPod() runtime.Object     { return &example.Pod{} }
 func newPodList() runtime.Object { return &example.PodList{} }
 
-// endpoints are the servers that ENDPOINTS names, with commas between them. Without ENDPOINTS this starts an etcd, which
-// shows what the suites expect.
+// endpoints returns the comma-separated ENDPOINTS. If that is unset, it starts etcd, as a reference for the suites.
 func endpoints(t *testing.T) []string {
 	t.Helper()
 	if given := os.Getenv("ENDPOINTS"); given != "" {
@@ -73,13 +72,13 @@ func connect(t *testing.T, endpoints []string) *kubernetes.Client {
 	return client
 }
 
-// apiStorage is where an API server keeps its objects: Kubernetes' store on etcd, or its watch cache before that store.
+// apiStorage is where an API server keeps its objects: Kubernetes' store on etcd, or its watch cache in front of that store.
 type apiStorage struct {
 	storage.Interface
 	cached      bool
 	prefix      string
 	transformer *transformer
-	// What the store asks the servers.
+	// The store's requests to the servers.
 	requests *storagetesting.KVRecorder
 	lists    *storagetesting.KubernetesRecorder
 	// The tests' own client.
@@ -129,7 +128,7 @@ func newTransformer() *transformer {
 	return t
 }
 
-// replace returns what undoes it.
+// replace returns a function that undoes it.
 func (t *transformer) replace(next value.Transformer) func() {
 	previous := t.current.Swap(&next)
 	return func() { t.current.Store(previous) }
@@ -169,14 +168,14 @@ func (s *apiStorage) setUnreadable(on bool) {
 	}
 }
 
-// corruption is the error by which the store knows a corrupt object.
+// corruption returns the error by which the store recognizes a corrupt object.
 func corruption() error {
 	_, _, err := etcd3.WithCorruptObjErrorHandlingTransformer(unreadable{}).
 		TransformFromStorage(context.Background(), nil, value.DefaultContext{})
 	return err
 }
 
-// checkStored expects an object at a key that does not name its own revision.
+// checkStored checks that the key holds an object without its own revision.
 func (s *apiStorage) checkStored(ctx context.Context, t *testing.T, key string) {
 	t.Helper()
 	stored, err := s.client.Get(ctx, s.prefix+key)
@@ -195,8 +194,7 @@ func (s *apiStorage) checkStored(ctx context.Context, t *testing.T, key string) 
 	}
 }
 
-// checkRequests expects that a list read so many objects, and asked the servers for pages each twice as large as the one
-// before.
+// checkRequests checks how many objects a list read, and that the page size doubled with each request.
 func (s *apiStorage) checkRequests(t *testing.T, pageSize, objects uint64) {
 	t.Helper()
 	if s.cached {
@@ -225,14 +223,14 @@ func (s *apiStorage) write(ctx context.Context, t *testing.T) int64 {
 	return written.Header.Revision
 }
 
-// compact drops the history before a revision like another API server, and returns when this one knows.
+// compact compacts the history as another API server would, and waits until this one has noticed.
 func (s *apiStorage) compact(ctx context.Context, t *testing.T, resourceVersion string) {
 	t.Helper()
 	revision, err := strconv.ParseInt(resourceVersion, 10, 64)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Whoever knows how often this key was written may compact.
+	// A compare on the version of this key elects the compactor.
 	last, err := s.client.Get(ctx, "compact_rev_key")
 	if err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	featuregatetesting "k8s.io/component-base/featuregate/testing"
 )
 
-// suite is one that k8s.io/apiserver/pkg/storage/testing exports. Left out are its benchmarks, and
+// suite is one that k8s.io/apiserver/pkg/storage/testing exports. Omitted are its benchmarks, and
 // RunTestOptionalWatchBookmarksWithCorrectResourceVersion: it fails unless 100 writes one after another take less than
 // 3 seconds, which depends on the machine.
 type suite struct {
@@ -165,7 +165,7 @@ func TestStore(t *testing.T) {
 		suites.RunTestGetListWithoutErrorAggregation(context.Background(), t, open(t), corruption())
 	})
 	if !feature.DefaultFeatureSupportChecker.Supports(storage.RangeStream) {
-		t.Error("the servers have refused to stream lists")
+		t.Error("the servers rejected streamed lists")
 	}
 }
 

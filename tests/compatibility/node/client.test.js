@@ -1,4 +1,4 @@
-// Tests of the npm package etcd3 against the members that ENDPOINTS names, with commas between them.
+// Tests of the npm package etcd3 against the comma-separated ENDPOINTS.
 'use strict';
 
 const assert = require('node:assert/strict');
@@ -7,15 +7,15 @@ const { readFileSync } = require('node:fs');
 const { after, beforeEach, test } = require('node:test');
 const { Etcd3, EtcdLockFailedError, EtcdPermissionDeniedError } = require('etcd3');
 
-// The script beside this has made the user ann, who may use the keys below app/.
-const usersAreOn = process.env.USERS === 'on';
+// run.sh has created the user ann, who has access to the prefix app/.
+const authEnabled = process.env.USERS === 'on';
 
 function connect() {
   const scheme = process.env.CA_FILE ? 'https' : 'http';
   return new Etcd3({
     hosts: process.env.ENDPOINTS.split(',').map(endpoint => `${scheme}://${endpoint}`),
     credentials: process.env.CA_FILE && { rootCertificate: readFileSync(process.env.CA_FILE) },
-    auth: usersAreOn ? { username: 'ann', password: 'word' } : undefined,
+    auth: authEnabled ? { username: 'ann', password: 'word' } : undefined,
   });
 }
 
@@ -48,7 +48,7 @@ test('transactions', async () => {
   assert.equal(second.responses[0].response_range.kvs[0].value.toString(), '1');
 });
 
-test('concurrent transactions in memory keep the count', async () => {
+test('concurrent software transactions lose no update', async () => {
   await app.put('count').value(0);
   const increment = from =>
     from.namespace('app/').stm({ retries: 100 }).transact(async tx => {
@@ -72,14 +72,14 @@ test('watch', async () => {
 test('a lease is kept alive until it is revoked', async () => {
   const lease = app.lease(6);
   await lease.put('a').value('1');
-  // The client renews it every third of its time.
+  // The client renews it after a third of its TTL.
   for (let renewals = 0; renewals < 4; renewals++) await once(lease, 'keepaliveSucceeded');
   assert.equal(await app.get('a').string(), '1');
   await lease.revoke();
   assert.equal(await app.get('a'), null);
 });
 
-test('one holds the lock at a time', async () => {
+test('the lock is exclusive', async () => {
   const lock = app.lock('lock');
   await lock.acquire();
   await assert.rejects(other.namespace('app/').lock('lock').acquire(), EtcdLockFailedError);
@@ -106,7 +106,7 @@ test('election', async () => {
   await two.resign();
 });
 
-test('permissions', { skip: !usersAreOn }, async () => {
+test('permissions', { skip: !authEnabled }, async () => {
   await assert.rejects(client.get('secret').exec(), EtcdPermissionDeniedError);
   await assert.rejects(client.put('secret').value('1').exec(), EtcdPermissionDeniedError);
 });

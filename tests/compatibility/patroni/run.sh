@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Two PostgreSQL servers whose primary Patroni elects through three members of Balsa. The primary is killed, then Balsa's
-# leader. At no time are there two primaries, writes go on after each fault, and none of them is lost.
+# leader. At no time are there two primaries, writes resume after each fault, and none is lost.
 #
 #   tests/compatibility/patroni/run.sh
 #
-# Needs Patroni and PostgreSQL (Debian: apt install patroni postgresql). scripts/cluster.sh lists the variables that
-# it reads.
+# Needs Patroni and PostgreSQL (Debian: apt install patroni postgresql). scripts/cluster.sh lists the environment
+# variables.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
@@ -59,7 +59,7 @@ is_primary() {
     "http://$host:${api_ports[$1]}/primary" 9>&-)" = 200 ]
 }
 
-# Sets `primary` to the server that says that it is: a condition for await.
+# Sets `primary` to the server that reports that role: a condition for await.
 find_primary() {
   local id
   for id in 1 2; do
@@ -76,8 +76,8 @@ sql() {
     --command "$2" 2>/dev/null 9>&-
 }
 
-# Asks both servers again and again whether they take writes. Only a real primary does.
-look_for_two_primaries() {
+# Polls whether both servers accept writes, as only a primary does.
+detect_split_brain() {
   while true; do
     if [ "$(sql 1 'select pg_is_in_recovery()')$(sql 2 'select pg_is_in_recovery()')" = ff ]; then
       date +'two primaries at %T' >>"$databases/two-primaries"
@@ -86,14 +86,14 @@ look_for_two_primaries() {
   done
 }
 
-# A write that the present primary acknowledges: a condition for await.
+# A write that the current primary acknowledges: a condition for await.
 write_next() {
   find_primary && sql "$primary" "insert into written values ($next)" && next=$((next + 1))
 }
 
 stop_databases() {
   local id
-  kill "$looking" 2>/dev/null || true
+  kill "$detector" 2>/dev/null || true
   for id in 1 2; do
     kill_server "$id" >/dev/null
   done
@@ -103,7 +103,7 @@ stop_databases() {
 begin
 databases=$(mktemp -d "${TMPDIR:-/tmp}/balsa-patroni.XXXXXX")
 [ "$(id -u)" -ne 0 ] || chown postgres "$databases"
-looking=0
+detector=0
 trap 'result=$?; [ "$failed" -eq 0 ] && [ "$result" -eq 0 ] || tail -n 20 "$databases"/*.log; stop_databases; (exit "$result"); finish' EXIT
 take_free_ports
 api_ports=(0 "${given[@]}")
@@ -117,21 +117,21 @@ for id in 1 2; do
   start_patroni "$id"
 done
 await 'one of them is the primary' find_primary
-await 'it takes a table' sql "$primary" 'create table if not exists written (number int)'
+await 'it creates a table' sql "$primary" 'create table if not exists written (number int)'
 # Everything that the primary acknowledges is on the other one, too.
 has_replica() { [ "$(sql "$primary" "select count(*) from pg_stat_replication where sync_state = 'sync'")" = 1 ]; }
 await 'the other one follows it' has_replica
-look_for_two_primaries &
-looking=$!
+detect_split_brain &
+detector=$!
 next=1
-await 'it takes a write' write_next
+await 'it accepts a write' write_next
 
 step 'Kill the primary'
 old=$primary
 kill_server "$old"
 other_leads() { find_primary && [ "$primary" != "$old" ]; }
 await 'the other one is the primary' other_leads
-await 'it takes a write' write_next
+await 'it accepts a write' write_next
 start_patroni "$old"
 await 'the first one follows it' has_replica
 
@@ -139,17 +139,17 @@ step "Kill Balsa's leader"
 agree_on_a_leader
 kill_member "$leader"
 await 'there is a primary' find_primary
-await 'it takes a write' write_next
+await 'it accepts a write' write_next
 await 'Balsa has another leader' agree_on_a_leader
 
-step 'The end'
+step 'Verify'
 if [ "$(sql "$primary" 'select count(distinct number) from written')" -ge 3 ]; then
   ok 'no write is lost'
 else
-  wrong 'writes are lost'
+  fail 'writes are lost'
 fi
 if [ -e "$databases/two-primaries" ]; then
-  wrong "$(head -1 "$databases/two-primaries")"
+  fail "$(head -1 "$databases/two-primaries")"
 else
   ok 'there were never two primaries'
 fi

@@ -4,8 +4,8 @@
 #
 #   tests/compatibility/valkeyrie/run.sh
 #
-# Needs Go 1.23 or newer, which fetches the libraries. scripts/cluster.sh lists the variables that it reads. With
-# ENDPOINTS, the tests run once against servers that are there already, such as etcd.
+# Needs Go 1.23 or newer, which fetches the libraries. scripts/cluster.sh lists the environment variables. With
+# ENDPOINTS, the tests run once against existing servers, such as etcd.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
@@ -15,13 +15,13 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
 build_tests() {
   step 'Fetch valkeyrie and build its tests'
-  (cd "$here" && go test -c -o "$folder/tests" .) 9>&-
+  (cd "$here" && go test -c -o "$work_dir/tests" .) 9>&-
 }
 
 # Runs the tests: run_tests ENDPOINTS WHAT
 run_tests() {
-  local log=$folder/tests-${2// /-}.txt result=ok
-  ENDPOINTS=$1 "$folder/tests" -test.v -test.timeout 5m >"$log" 2>&1 9>&- || result=wrong
+  local log=$work_dir/tests-${2// /-}.txt result=ok
+  ENDPOINTS=$1 "$work_dir/tests" -test.v -test.timeout 5m >"$log" 2>&1 9>&- || result=fail
   grep -E '^ +--- |^panic|Error:' "$log" || true
   "$result" "$2: $(grep -cE '^ +--- PASS' "$log" || true) parts passed"
 }
@@ -40,7 +40,7 @@ all=$(client 1),$(client 2),$(client 3)
 step 'Run the tests'
 run_tests "$all" 'three members'
 
-# Through the other two: the suite does not repeat what its own member has not answered.
+# Only through the other two members: the suite does not retry failed requests.
 step 'Run them while a follower is killed'
 kill_a_follower_soon
 run_tests "$(client "$leader"),$(client $((6 - leader - killed)))" "without member $killed"

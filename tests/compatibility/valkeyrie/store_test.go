@@ -13,7 +13,7 @@ import (
 	"github.com/kvtools/valkeyrie/testsuite"
 )
 
-// open connects to the members that ENDPOINTS names, with commas between them.
+// open connects to the comma-separated ENDPOINTS.
 func open(t *testing.T) store.Store {
 	t.Helper()
 	endpoints := strings.Split(os.Getenv("ENDPOINTS"), ",")
@@ -24,21 +24,21 @@ func open(t *testing.T) store.Store {
 	return kv
 }
 
-// answersFirst shows a change only when the call that made it has returned. The suite's test of WatchTree cancels the call
-// as soon as it sees the change, and fails if the answer has not arrived by then.
-type answersFirst struct {
+// responseFirst delivers a change only after the call that made it has returned. The suite's test of WatchTree cancels the call
+// as soon as it sees the change, and fails if the response has not arrived by then.
+type responseFirst struct {
 	store.Store
 	calls sync.RWMutex
 }
 
-func (s *answersFirst) Delete(ctx context.Context, key string) error {
+func (s *responseFirst) Delete(ctx context.Context, key string) error {
 	s.calls.RLock()
 	defer s.calls.RUnlock()
 	return s.Store.Delete(ctx, key)
 }
 
-func (s *answersFirst) WatchTree(ctx context.Context, folder string, options *store.ReadOptions) (<-chan []*store.KVPair, error) {
-	changes, err := s.Store.WatchTree(ctx, folder, options)
+func (s *responseFirst) WatchTree(ctx context.Context, directory string, options *store.ReadOptions) (<-chan []*store.KVPair, error) {
+	changes, err := s.Store.WatchTree(ctx, directory, options)
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (s *answersFirst) WatchTree(ctx context.Context, folder string, options *st
 
 // Each part is valkeyrie's own, for any store.
 func TestStore(t *testing.T) {
-	kv := &answersFirst{Store: open(t)}
+	kv := &responseFirst{Store: open(t)}
 	t.Cleanup(func() { testsuite.RunCleanup(t, kv) })
 	parts := []struct {
 		name string

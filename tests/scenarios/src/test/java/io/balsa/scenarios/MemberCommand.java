@@ -25,16 +25,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The command `balsa` as this test was built with it.
+/// The `balsa` command, running the classes of this build.
 ///
-/// A build has it in jars. Then one start is a trial, and what it loaded and linked is kept for the
-/// others (JEP 514), which take half of its processor time: these tests start some eighty members.
+/// If they are in jars, a training run creates an AOT cache (JEP 514), which halves the CPU time of
+/// each later start: these tests start dozens of members.
 public final class MemberCommand {
     private static final Path LAUNCHER = Path.of("../../deploy/launcher/balsa");
     private static final Pattern CLIENT_ADDRESS = Pattern.compile("clients at ([0-9.:]+)");
 
-    /// Without its end the others merely start more slowly.
-    private static final long TRIAL_SECONDS_MAX = 120;
+    /// If the training run times out, members merely start more slowly.
+    private static final long TRAINING_SECONDS_MAX = 120;
 
     private static final List<String> OPTIONS =
             List.of(
@@ -49,7 +49,7 @@ public final class MemberCommand {
 
     private MemberCommand() {}
 
-    /// Up to and including the main class: what `balsa` is told comes behind it.
+    /// The command up to and including the main class. Append the arguments of `balsa`.
     public static List<String> words() {
         return COMMAND;
     }
@@ -62,10 +62,9 @@ public final class MemberCommand {
         return command;
     }
 
-    /// Writes a script that does what the launcher `balsa` does.
+    /// Writes a script that replaces the `balsa` launcher.
     ///
-    /// @param first what it does before that, in the language of the shell; it can change the
-    ///   arguments
+    /// @param first shell code to run first, which may change the arguments
     static void writeLauncher(Path file, String first) throws IOException {
         var words = words().stream().map("'%s'"::formatted).collect(Collectors.joining(" "));
         Files.writeString(file, "#!/bin/sh\n%sexec %s \"$@\"\n".formatted(first, words));
@@ -112,15 +111,15 @@ public final class MemberCommand {
             return command(all, List.of());
         }
         try {
-            var folder =
+            var directory =
                     Files.createTempDirectory(
                             Files.createDirectories(Path.of("target").toAbsolutePath()), "start-");
-            var cache = folder.resolve("serve.aot");
+            var cache = directory.resolve("serve.aot");
             cache.toFile().deleteOnExit();
-            var isKept = tryOut(command(jars, List.of("-XX:AOTCacheOutput=" + cache)), folder);
-            return command(jars, isKept ? List.of("-XX:AOTCache=" + cache) : List.of());
+            var isCached = train(command(jars, List.of("-XX:AOTCacheOutput=" + cache)), directory);
+            return command(jars, isCached ? List.of("-XX:AOTCache=" + cache) : List.of());
         } catch (IOException | InterruptedException failure) {
-            throw new IllegalStateException("no member can be started", failure);
+            throw new IllegalStateException("the training run failed", failure);
         }
     }
 
@@ -131,37 +130,38 @@ public final class MemberCommand {
         return List.copyOf(command);
     }
 
-    /// A member starts, takes a write, and ends. Returns whether it did so in time.
-    private static boolean tryOut(List<String> command, Path folder)
+    /// Starts a member, writes once, and stops it. Returns whether it finished in time.
+    private static boolean train(List<String> command, Path directory)
             throws IOException, InterruptedException {
         var serve = new ArrayList<>(command);
         serve.addAll(
                 List.of(
                         "serve",
                         "--exit-on-stdin-eof",
-                        "--data-dir=" + folder.resolve("data"),
+                        "--data-dir=" + directory.resolve("data"),
                         "--listen-addr=127.0.0.1:0",
                         "--set=http.listen_addr=127.0.0.1:0",
                         "--set=cluster.bootstrap=true"));
         var process = new ProcessBuilder(serve).redirectErrorStream(true).start();
-        CompletableFuture.delayedExecutor(TRIAL_SECONDS_MAX, SECONDS).execute(() -> end(process));
+        CompletableFuture.delayedExecutor(TRAINING_SECONDS_MAX, SECONDS)
+                .execute(() -> kill(process));
         try {
             writeOnce(process);
             return process.waitFor() == 0;
-        } catch (IOException timeIsOver) {
+        } catch (IOException timedOut) {
             return false;
         } finally {
-            end(process);
+            kill(process);
         }
     }
 
-    /// Ends the process, and the one that writes the cache for it.
-    private static void end(Process process) {
+    /// Kills the process, and the child that writes its cache.
+    private static void kill(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }
 
-    /// Writes as soon as the member answers. Then the member ends, because its input does.
+    /// Writes as soon as the member listens, then closes its standard input to stop it.
     private static void writeOnce(Process process) throws IOException, InterruptedException {
         try (var lines = process.inputReader(UTF_8);
                 var http = MemberHttpClient.newClient()) {

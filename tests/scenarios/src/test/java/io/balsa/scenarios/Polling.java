@@ -5,47 +5,48 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/// Waits until something is true, for a limited time.
+/// Polls for a condition, with a timeout.
 public final class Polling {
     /// Elections take about two seconds; a busy machine takes longer.
-    public static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private static final long LOOK_MILLIS = 50;
+    private static final long INTERVAL_MILLIS = 50;
 
     private Polling() {}
 
-    /// Repeats `look` until it has a result.
+    /// Calls `poll` until it returns a result.
     ///
-    /// @param what what is awaited, for the error message
-    /// @throws AssertionError if there is no result in time
-    public static <T> T until(String what, Callable<Optional<T>> look) throws Exception {
-        return until(what, PATIENCE, look);
+    /// @param what describes the condition in the error message
+    /// @throws AssertionError on timeout
+    public static <T> T until(String what, Callable<Optional<T>> poll) throws Exception {
+        return until(what, TIMEOUT, poll);
     }
 
-    private static <T> T until(String what, Duration patience, Callable<Optional<T>> look)
+    private static <T> T until(String what, Duration timeout, Callable<Optional<T>> poll)
             throws Exception {
-        var deadline = System.nanoTime() + patience.toNanos();
+        var deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            var found = look.call();
+            var found = poll.call();
             if (found.isPresent()) {
                 return found.get();
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError(
-                        "not within %d s: %s".formatted(patience.toSeconds(), what));
+                        "timed out after %d s waiting for: %s"
+                                .formatted(timeout.toSeconds(), what));
             }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
         }
     }
 
-    /// Repeats `look` until it is true.
-    public static void untilTrue(String what, Callable<Boolean> look) throws Exception {
-        untilTrue(what, PATIENCE, look);
+    /// Calls `poll` until it returns true.
+    public static void untilTrue(String what, Callable<Boolean> poll) throws Exception {
+        untilTrue(what, TIMEOUT, poll);
     }
 
     /// The same with another timeout.
-    public static void untilTrue(String what, Duration patience, Callable<Boolean> look)
+    public static void untilTrue(String what, Duration timeout, Callable<Boolean> poll)
             throws Exception {
-        until(what, patience, () -> look.call() ? Optional.of(true) : Optional.empty());
+        until(what, timeout, () -> poll.call() ? Optional.of(true) : Optional.empty());
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 final class Script implements AutoCloseable {
     private static final Path SCRIPTS = Path.of("../..", "scripts").toAbsolutePath().normalize();
 
-    private static final long END_SECONDS_MAX = 240;
+    private static final long TIMEOUT_SECONDS = 240;
 
     /// More than any script gives its members.
     private static final int PORTS = 16;
@@ -28,15 +28,15 @@ final class Script implements AutoCloseable {
 
     /// The exit code and the output.
     record Result(int exitCode, String output) {
-        private static final int END_CHARACTERS = 1_000;
+        private static final int TAIL_CHARACTERS = 1_000;
 
         List<String> failedChecks() {
-            return output.lines().filter(line -> line.contains("WRONG")).toList();
+            return output.lines().filter(line -> line.startsWith("   FAIL ")).toList();
         }
 
         /// The last lines of the output, short enough for a report.
-        String end() {
-            return output.substring(Math.max(0, output.length() - END_CHARACTERS));
+        String tail() {
+            return output.substring(Math.max(0, output.length() - TAIL_CHARACTERS));
         }
     }
 
@@ -46,13 +46,13 @@ final class Script implements AutoCloseable {
         this.process = process;
     }
 
-    /// @param folder the folder for its data, empty
+    /// @param directory an empty directory for its data
     /// @param variables environment variables
     /// @param options options of `balsa serve` for each member, in addition to those of the script
     static Script start(
-            String name, Path folder, Map<String, String> variables, List<String> options)
+            String name, Path directory, Map<String, String> variables, List<String> options)
             throws IOException {
-        var output = folder.resolve("output.txt");
+        var output = directory.resolve("output.txt");
         var ports = FreePorts.choose(PORTS);
         var builder =
                 new ProcessBuilder("bash", SCRIPTS.resolve(name).toString())
@@ -61,27 +61,27 @@ final class Script implements AutoCloseable {
         builder.environment()
                 .put("PORTS", ports.stream().map(String::valueOf).collect(joining(" ")));
         builder.environment().putAll(variables);
-        builder.environment().put("TMPDIR", folder.toString());
+        builder.environment().put("TMPDIR", directory.toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("BALSA", launcher(folder, options).toString());
+        builder.environment().put("BALSA", launcher(directory, options).toString());
 
-        builder.environment().put("DEADLINE_SECONDS", "" + Polling.PATIENCE.toSeconds());
+        builder.environment().put("DEADLINE_SECONDS", "" + Polling.TIMEOUT.toSeconds());
         return new Script(output, ports, builder.start());
     }
 
-    /// What it may give to its members.
+    /// The ports reserved for its members.
     List<Integer> ports() {
         return ports;
     }
 
-    Result awaitEnd() throws IOException, InterruptedException {
-        if (!process.waitFor(END_SECONDS_MAX, SECONDS)) {
-            throw new AssertionError("the script does not end:\n" + output());
+    Result awaitExit() throws IOException, InterruptedException {
+        if (!process.waitFor(TIMEOUT_SECONDS, SECONDS)) {
+            throw new AssertionError("the script did not exit:\n" + output());
         }
         return new Result(process.exitValue(), output());
     }
 
-    /// Asks the script to end (SIGTERM).
+    /// Sends SIGTERM.
     void terminate() {
         process.destroy();
     }
@@ -95,13 +95,13 @@ final class Script implements AutoCloseable {
         kill();
     }
 
-    /// Kills the script if it runs. Its members then end by themselves.
+    /// Kills the script if it runs. Its members then exit on their own.
     void kill() {
         process.destroyForcibly().onExit().join();
     }
 
-    private static Path launcher(Path folder, List<String> options) throws IOException {
-        var launcher = folder.resolve("launcher");
+    private static Path launcher(Path directory, List<String> options) throws IOException {
+        var launcher = directory.resolve("launcher");
         MemberCommand.writeLauncher(
                 launcher,
                 """

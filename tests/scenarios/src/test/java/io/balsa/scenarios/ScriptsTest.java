@@ -25,57 +25,57 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Checks that scripts exit with 0 only when everything went well, and that nothing that they
-/// started stays behind.
+/// Checks that the scripts exit with 0 only on success, and leave nothing behind.
 @Tag("nightly")
 class ScriptsTest {
     private static final Pattern PROCESS = Pattern.compile("started member \\d.*process (\\d+)");
 
-    private static final Pattern LISTENS = Pattern.compile("(?:clients|members) at [0-9.]+:(\\d+)");
+    private static final Pattern LISTENS = Pattern.compile("(?:clients|peers) at [0-9.]+:(\\d+)");
 
     /// Longer timeouts, because the defaults of the failover script are for an idle machine.
-    private static final Map<String, String> PATIENT = Map.of("PATIENCE", "4");
+    private static final Map<String, String> LONGER_TIMEOUTS = Map.of("TIMEOUT_FACTOR", "4");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"test-cluster.sh", "simulate_cluster.sh", "basic_failover.sh"})
-    void goesThroughItsStory(String name) throws Exception {
-        try (var script = Script.start(name, folder, PATIENT, List.of())) {
-            var result = script.awaitEnd();
+    void passesAndCleansUp(String name) throws Exception {
+        try (var script = Script.start(name, directory, LONGER_TIMEOUTS, List.of())) {
+            var result = script.awaitExit();
 
             assertThat(result.failedChecks()).isEmpty();
-            assertThat(result.end()).matches("(?s).*\nPASSED: [1-9]\\d+ checks passed, 0 failed\n");
+            assertThat(result.tail())
+                    .matches("(?s).*\nPASSED: [1-9]\\d+ checks passed, 0 failed\n");
             assertThat(result.exitCode()).isZero();
             assertThat(members(result.output())).hasSize(4).noneMatch(ScriptsTest::isRunning);
             assertThat(ports(result.output())).hasSize(6).isSubsetOf(script.ports());
-            assertThat(dataFolders()).isEmpty();
+            assertThat(dataDirectories()).isEmpty();
         }
     }
 
     @Test
-    void withoutAKubernetesClusterItsScenarioIsSkippedAndSaysWhy() throws Exception {
+    void theKubernetesScenarioIsSkippedWithoutACluster() throws Exception {
         var without = Map.of("KUBECTL", "no-such-kubectl");
-        try (var script = Script.start("k8s_failover.sh", folder, without, List.of())) {
-            var result = script.awaitEnd();
+        try (var script = Script.start("k8s_failover.sh", directory, without, List.of())) {
+            var result = script.awaitExit();
 
-            assertThat(result.output()).isEqualTo("SKIPPED: there is no no-such-kubectl\n");
+            assertThat(result.output()).isEqualTo("SKIPPED: no-such-kubectl was not found\n");
             assertThat(result.exitCode()).isZero();
         }
     }
 
     @Test
-    void whoeverAsksForAKubernetesClusterIsToldThatThereIsNone() throws Exception {
+    void theKubernetesScenarioFailsIfARequiredClusterIsMissing() throws Exception {
         var strict = Map.of("KUBECTL", "false", "K8S_RUNNER_REQUIRE_CLUSTER", "1");
-        try (var script = Script.start("k8s_failover.sh", folder, strict, List.of())) {
-            var result = script.awaitEnd();
+        try (var script = Script.start("k8s_failover.sh", directory, strict, List.of())) {
+            var result = script.awaitExit();
 
-            assertThat(result.output()).contains("kubectl reaches no cluster");
+            assertThat(result.output()).contains("kubectl cannot reach a cluster");
             assertThat(result.exitCode()).isEqualTo(1);
         }
     }
 
-    /// As when they are run by hand: each keeps its ports for as long as it lives.
+    /// Without `PORTS`, as in a manual run, each script reserves a range until it exits.
     @Test
     void twoScriptsNeverTakeTheSamePorts() throws Exception {
         var takes =
@@ -99,36 +99,36 @@ class ScriptsTest {
     }
 
     @Test
-    void aFailedCheckIsToldWithTheLogsAndFailsTheScript() throws Exception {
+    void aFailedCheckPrintsTheLogsAndFailsTheScript() throws Exception {
         var tooSmall = List.of("--set", "limits.value_bytes_max=1");
-        try (var script = Script.start("test-cluster.sh", folder, Map.of(), tooSmall)) {
-            var result = script.awaitEnd();
+        try (var script = Script.start("test-cluster.sh", directory, Map.of(), tooSmall)) {
+            var result = script.awaitExit();
 
             assertThat(result.exitCode()).isEqualTo(1);
             assertThat(result.output())
-                    .contains("WRONG", "member-1.log", "member 1 leads")
+                    .contains("   FAIL ", "member-1.log", "member 1 leads")
                     .containsPattern("\nFAILED: \\d+ checks passed, [1-9]\\d* failed; .*\n$");
             assertThat(members(result.output())).isNotEmpty().noneMatch(ScriptsTest::isRunning);
         }
     }
 
     @Test
-    void aPortThatIsTakenFailsTheScript() throws Exception {
+    void aPortInUseFailsTheScript() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var ports = clientPorts(taken.getLocalPort());
             try (var script =
                     Script.start(
                             "simulate_cluster.sh",
-                            folder,
+                            directory,
                             Map.of("CLIENT_PORTS", ports),
                             List.of())) {
-                var result = script.awaitEnd();
+                var result = script.awaitExit();
 
                 assertThat(result.exitCode()).isEqualTo(1);
                 assertThat(result.failedChecks())
                         .singleElement()
                         .asString()
-                        .contains("member 1 has ended", "last words", "in use");
+                        .contains("member 1 exited", "its log ends with", "in use");
                 assertThat(members(result.output())).hasSize(3).noneMatch(ScriptsTest::isRunning);
             }
         }
@@ -136,26 +136,26 @@ class ScriptsTest {
 
     @Test
     void stopsItsMembersWhenItIsStopped() throws Exception {
-        try (var script = Script.start("simulate_cluster.sh", folder, Map.of(), List.of())) {
+        try (var script = Script.start("simulate_cluster.sh", directory, Map.of(), List.of())) {
             Polling.untilTrue("a leader", () -> script.output().contains(" leads in term "));
             script.terminate();
-            var result = script.awaitEnd();
+            var result = script.awaitExit();
 
             assertThat(result.exitCode()).isEqualTo(143);
             assertThat(result.output()).contains("STOPPED: ");
             assertThat(members(result.output())).isNotEmpty().noneMatch(ScriptsTest::isRunning);
-            assertThat(dataFolders()).isEmpty();
+            assertThat(dataDirectories()).isEmpty();
         }
     }
 
     @Test
-    void itsMembersEndWithItWhenItIsKilled() throws Exception {
-        try (var script = Script.start("simulate_cluster.sh", folder, Map.of(), List.of())) {
+    void itsMembersExitWhenItIsKilled() throws Exception {
+        try (var script = Script.start("simulate_cluster.sh", directory, Map.of(), List.of())) {
             Polling.untilTrue("a leader", () -> script.output().contains(" leads in term "));
             script.kill();
 
             for (var member : members(script.output())) {
-                Polling.untilTrue("process %d ends".formatted(member), () -> !isRunning(member));
+                Polling.untilTrue("process %d exits".formatted(member), () -> !isRunning(member));
             }
         }
     }
@@ -167,7 +167,7 @@ class ScriptsTest {
                 .collect(joining(" "));
     }
 
-    /// Where members listened.
+    /// The ports on which members listened.
     private static Set<Integer> ports(String output) {
         return LISTENS.matcher(output)
                 .results()
@@ -183,8 +183,8 @@ class ScriptsTest {
         return ProcessHandle.of(process).map(ProcessHandle::isAlive).orElse(false);
     }
 
-    private List<Path> dataFolders() throws IOException {
-        try (var inside = Files.newDirectoryStream(folder, "balsa-cluster.*")) {
+    private List<Path> dataDirectories() throws IOException {
+        try (var inside = Files.newDirectoryStream(directory, "balsa-cluster.*")) {
             var found = new ArrayList<Path>();
             inside.forEach(found::add);
             return found;

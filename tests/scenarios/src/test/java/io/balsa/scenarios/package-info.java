@@ -1,8 +1,10 @@
-/// Tests with clusters of real processes: members are killed, paused and stopped, and no
+/// Scenarios on clusters of real processes: members are killed, paused and restarted, and no
 /// acknowledged write may be lost.
 ///
-/// Start with [FailoverTest]. [ScriptsTest] runs the scripts in `scripts`. A [Cluster] starts one
-/// [MemberProcess] for each member, with `balsa serve`, and uses HTTP and gRPC like any client.
+/// Start with [FailoverTest]. Every scenario uses [Cluster], which runs `balsa serve` in a
+/// [MemberProcess] per member and talks to it over HTTP and gRPC like any client. Long scenarios
+/// are tagged `nightly`, and take their parameters from system properties. [ScriptsTest] runs the
+/// scripts in `scripts`.
 @NullMarked
 package io.balsa.scenarios;
 

@@ -26,14 +26,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// A cluster with faults. Each member runs in a [MemberSlot], and numbers mean slots here.
+/// Adds networks, disks and member replacement to a [Cluster]. Each member runs in a [MemberSlot],
+/// and all numbers here identify slots.
 final class ChaosCluster {
-    /// Elections take seconds, but to start five processes on a busy machine can take minutes.
-    static final Duration RECOVERY = Duration.ofMinutes(4);
+    /// Elections take seconds, but starting five processes on a busy machine can take minutes.
+    static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(4);
 
-    private static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
-    private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(5);
-    private static final Duration ATTEMPT = Duration.ofSeconds(1);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Cluster cluster;
     private final NetworkNamespaces networks;
@@ -62,7 +63,8 @@ final class ChaosCluster {
 
     private BalsaClient client(Stream<MemberSlot> slots) {
         var endpoints = slots.map(slot -> slot.process().clientAddress()).toArray(String[]::new);
-        var client = BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT));
+        var client =
+                BalsaClient.of(ClientOptions.of(endpoints).withAttemptTimeout(ATTEMPT_TIMEOUT));
         cluster.closeAfterTest(client);
         return client;
     }
@@ -71,14 +73,14 @@ final class ChaosCluster {
         return new TreeSet<>(slots.keySet());
     }
 
-    /// A client that may ask any member.
+    /// A client that may use any member.
     BalsaClient everywhere() {
         return everywhere;
     }
 
-    /// An admin client whose calls succeed or fail within some seconds.
+    /// An admin client whose calls succeed or fail within a few seconds.
     Admin admin() {
-        return everywhere().admin().withTimeout(CHANGE_PATIENCE);
+        return everywhere().admin().withTimeout(CHANGE_TIMEOUT);
     }
 
     /// A client of one member only.
@@ -98,11 +100,11 @@ final class ChaosCluster {
                                 member -> status(member).map(MemberStatus::getTerm).orElse(0L)));
     }
 
-    /// The status of a member, if it answers.
+    /// The status of a member, if it responds.
     Optional<MemberStatus> status(int member) {
         try {
             var endpoint = Endpoint.parse(process(member).clientAddress());
-            return Optional.of(only(member).admin().withTimeout(STATUS_PATIENCE).status(endpoint));
+            return Optional.of(only(member).admin().withTimeout(STATUS_TIMEOUT).status(endpoint));
         } catch (CallFailure _) {
             return Optional.empty();
         }
@@ -135,8 +137,8 @@ final class ChaosCluster {
                 membership
                         .map(now -> now.getMembersList().stream().filter(Member::getVoter).count())
                         .orElse(0L);
-        var isSettled = membership.map(now -> !now.getJoint()).orElse(false);
-        return isSettled && voters > 2 && lost.isEmpty();
+        var isStable = membership.map(now -> !now.getJoint()).orElse(false);
+        return isStable && voters > 2 && lost.isEmpty();
     }
 
     /// Starts a member, if it is down and has its disk.
@@ -148,7 +150,7 @@ final class ChaosCluster {
 
     /// Ends all faults, and starts all members except those that must be replaced.
     void restore() throws IOException, InterruptedException {
-        networks.mend();
+        networks.heal();
         for (var slot : slots.values()) {
             slot.freeDisk();
             slot.process().resume();
@@ -161,12 +163,12 @@ final class ChaosCluster {
     /// Returns when all members serve requests. Members that lost their disks are removed, and new
     /// ones take their place.
     ///
-    /// @throws AssertionError if that takes too long, or a member has ended by itself
+    /// @throws AssertionError if that takes too long, or a member has exited unexpectedly
     void recover() throws Exception {
         for (var old : Map.copyOf(lost).entrySet()) {
             var slot = slot(old.getKey());
             var request = RemoveRequest.newBuilder().addMembers(old.getValue()).build();
-            insist("member %d leaves".formatted(old.getValue()), () -> admin().remove(request));
+            retry("member %d leaves".formatted(old.getValue()), () -> admin().remove(request));
             lost.remove(old.getKey());
             slot.process().start();
             var address =
@@ -175,15 +177,15 @@ final class ChaosCluster {
                             .setPeerAddress(slot.process().peerAddress());
             var learner =
                     AddLearnerRequest.newBuilder().setMember(address).setAutoPromote(true).build();
-            insist("member %d joins".formatted(slot.id()), () -> admin().addLearner(learner));
+            retry("member %d joins".formatted(slot.id()), () -> admin().addLearner(learner));
         }
-        Polling.untilTrue("everybody serves", RECOVERY, this::serves);
+        Polling.untilTrue("all members are ready", RECOVERY_TIMEOUT, this::isReady);
     }
 
-    private void insist(String what, Runnable change) throws Exception {
+    private void retry(String what, Runnable change) throws Exception {
         Polling.untilTrue(
                 what,
-                RECOVERY,
+                RECOVERY_TIMEOUT,
                 () -> {
                     requireAllRunning();
                     try {
@@ -196,20 +198,20 @@ final class ChaosCluster {
     }
 
     /// Whether all members can serve a linearizable read.
-    private boolean serves() {
+    private boolean isReady() {
         requireAllRunning();
         return slots.keySet().stream()
                 .allMatch(member -> status(member).map(MemberStatus::getReady).orElse(false));
     }
 
-    /// No member may end by itself, whatever the faults.
+    /// No member may exit, whatever the faults.
     ///
     /// @throws AssertionError if one has
     void requireAllRunning() {
         cluster.requireRunning();
     }
 
-    private static <T> T existing(Map<Integer, T> things, int number) {
-        return Optional.ofNullable(things.get(number)).orElseThrow();
+    private static <T> T existing(Map<Integer, T> bySlot, int number) {
+        return Optional.ofNullable(bySlot.get(number)).orElseThrow();
     }
 }

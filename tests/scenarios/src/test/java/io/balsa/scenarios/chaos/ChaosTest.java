@@ -37,30 +37,30 @@ class ChaosTest {
     private static final int MEMBERS = Integer.getInteger("chaos.members", 3);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("chaos.seconds", 30));
 
-    /// Of the members' own numbers, which clients use to tell their questions apart.
-    private static final int LAST_CLIENT = 1_000;
+    /// The final reads use client numbers above this, one per member.
+    private static final int VERIFIER_CLIENTS = 1_000;
 
     @RegisterExtension private final Cluster processes = new Cluster();
 
     private final ClientHistory clientHistory = new ClientHistory();
     private int steps;
-    private final List<String> wrong = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
 
     @Test
     @Timeout(value = 24, unit = HOURS) // The length is a parameter, and every wait has a timeout.
     void staysLinearizableAndLosesNoWrite() throws Exception {
         var reason = NetworkNamespaces.unavailableReason();
         assumeTrue(reason.isEmpty(), () -> "needs root, ip, tc and nft: " + reason.orElse(""));
-        var plan = FaultPlan.draw(Long.getLong("chaos.seed", 1), MEMBERS, LENGTH);
+        var plan = FaultPlan.generate(Long.getLong("chaos.seed", 1), MEMBERS, LENGTH);
 
         System.out.printf("-Dchaos.seed=%d, logs in %s%n", plan.seed(), processes.directory());
 
-        goThrough(plan, new ChaosCluster(processes, MEMBERS));
+        run(plan, new ChaosCluster(processes, MEMBERS));
 
-        assertThat(wrong).as("violations with -Dchaos.seed=%d", plan.seed()).isEmpty();
+        assertThat(violations).as("violations with -Dchaos.seed=%d", plan.seed()).isEmpty();
     }
 
-    private void goThrough(FaultPlan plan, ChaosCluster cluster) throws Exception {
+    private void run(FaultPlan plan, ChaosCluster cluster) throws Exception {
         cluster.recover();
         var single = cluster.members().stream().map(cluster::only).toList();
         try (var workload = new ClientWorkload(cluster.everywhere(), single, clientHistory);
@@ -68,33 +68,33 @@ class ChaosTest {
                 var holders = new LeaseHolders(cluster.everywhere())) {
             workload.start(plan.seed());
             var nemesis = new Nemesis(cluster, workload);
-            steps = nemesis.carryOut(plan, LENGTH);
-            System.out.println("what went wrong: " + nemesis.summary());
-            workload.end();
-            System.out.println("how calls failed: " + workload.failures());
-            workload.surprises().forEach(surprise -> wrong.add("surprise: " + surprise));
-            wrong.addAll(holders.wrong());
-            wrong.addAll(watchers.wrong());
+            steps = nemesis.execute(plan, LENGTH);
+            System.out.println("faults: " + nemesis.summary());
+            workload.stop();
+            System.out.println("failed calls: " + workload.failures());
+            workload.unexpectedErrors().forEach(error -> violations.add("unexpected: " + error));
+            violations.addAll(holders.violations());
+            violations.addAll(watchers.violations());
         }
         Polling.untilTrue("all members agree", () -> agree(cluster));
         cluster.requireAllRunning();
         for (var member : cluster.members()) {
-            lookUp(member, cluster);
+            verify(member, cluster);
         }
         System.out.println(clientHistory.summary());
-        wrong.addAll(clientHistory.wrongAnswers());
-        wrong.forEach(System.out::println);
+        violations.addAll(clientHistory.registerViolations());
+        violations.forEach(System.out::println);
         System.out.printf(
-                "%s: seed %d, %d steps in %d s, %d members looked through, %d wrong%n",
-                wrong.isEmpty() ? "PASSED" : "FAILED",
+                "%s: seed %d, %d steps in %d s, %d members verified, %d violations%n",
+                violations.isEmpty() ? "PASSED" : "FAILED",
                 plan.seed(),
                 steps,
                 LENGTH.toSeconds(),
                 MEMBERS,
-                wrong.size());
+                violations.size());
     }
 
-    /// Have all applied the same, in the same term?
+    /// Whether all members have applied the same entries and are in the same term.
     private static boolean agree(ChaosCluster cluster) {
         cluster.requireAllRunning();
         var seen = new HashSet<List<Long>>();
@@ -113,50 +113,50 @@ class ChaosTest {
                 status.getAppliedIndex());
     }
 
-    /// Everything that was acknowledged is on this member: registers are read once more, as a part
-    /// of the history; receipts are there.
-    private void lookUp(int member, ChaosCluster cluster) throws Exception {
+    /// Checks that this member has every acknowledged write: reads each register once more as part
+    /// of the history, and looks up the receipts.
+    private void verify(int member, ChaosCluster cluster) throws Exception {
         var keys = cluster.only(member).keys();
         for (var key : clientHistory.keys()) {
-            ask(() ->
+            retry(() ->
                     clientHistory.register(
-                            LAST_CLIENT + member,
+                            VERIFIER_CLIENTS + member,
                             key,
                             new Action.Get(),
                             () ->
-                                    ClientWorkload.carryOut(
+                                    ClientWorkload.execute(
                                             keys,
                                             key,
                                             new Action.Get(),
                                             Consistency.LINEARIZABLE)));
         }
         var present = new TreeSet<String>();
-        ask(() -> present.addAll(receipts(cluster, member)));
-        wrong.addAll(clientHistory.wrongReceipts(member, present));
+        retry(() -> present.addAll(receipts(cluster, member)));
+        violations.addAll(clientHistory.receiptViolations(member, present));
     }
 
     private static Set<String> receipts(ChaosCluster cluster, int member) {
         var range = KeyRange.startingWith(ByteString.copyFromUtf8(ClientWorkload.RECEIPTS));
         var found = new TreeSet<String>();
-        for (var pair : cluster.only(member).keys().range(RangeQuery.of(range)).keyValues()) {
-            var key = pair.key().toStringUtf8();
-            assertThat(pair.value().toStringUtf8()).isEqualTo("text of " + key);
+        for (var kv : cluster.only(member).keys().range(RangeQuery.of(range)).keyValues()) {
+            var key = kv.key().toStringUtf8();
+            assertThat(kv.value().toStringUtf8()).isEqualTo("text of " + key);
             found.add(key);
         }
         return found;
     }
 
-    private interface Question {
-        void ask() throws Exception;
+    private interface Request {
+        void send() throws Exception;
     }
 
-    /// The machine may be busy: an election is no failure here.
-    private static void ask(Question question) throws Exception {
+    /// Retries failed calls, because a busy machine can still cause an election.
+    private static void retry(Request request) throws Exception {
         Polling.untilTrue(
-                "an answer",
+                "a response",
                 () -> {
                     try {
-                        question.ask();
+                        request.send();
                         return true;
                     } catch (CallFailure _) {
                         return false;

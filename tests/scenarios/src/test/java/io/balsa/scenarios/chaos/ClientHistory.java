@@ -17,26 +17,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
-/// The requests of clients and their answers. Thread-safe.
+/// The clients' requests and their results. Thread-safe.
 ///
-/// There are two kinds of keys. Registers are written again and again. Receipts are written once,
-/// each with a value that follows from its number.
+/// There are two kinds of keys. Registers are overwritten repeatedly. Receipts are written once,
+/// with a value derived from the key.
 final class ClientHistory {
     private static final long STEPS_MAX = 20_000_000;
 
-    /// A new register takes the place of one with so many operations, or so many writes without an
-    /// answer. Each of these may have happened at any time since, so that the more there are, the
-    /// more orders the checker has to try: on a slow machine it would not come to a verdict.
+    /// A register is retired after this many operations, or `OPEN_MAX` writes with an unknown
+    /// outcome. Each of those may have taken effect at any later time, which multiplies the orders
+    /// that the checker must try; on a slow machine it would not reach a verdict.
     private static final int OPERATIONS_MAX = 200;
 
     private static final int OPEN_MAX = 4;
 
     private final History<Action, Result> registers = new History<>();
     private final Set<String> acknowledged = new TreeSet<>();
-    private final Set<String> refused = new TreeSet<>();
+    private final Set<String> rejected = new TreeSet<>();
     private final Map<Integer, RegisterUse> uses = new HashMap<>();
     private int registersUsed;
-    private int doubtful;
+    private int indeterminate;
 
     /// How much a register has been used.
     private static final class RegisterUse {
@@ -49,25 +49,24 @@ final class ClientHistory {
         }
     }
 
-    /// Asks something of the register that `number` stands for at the moment, and notes what comes
-    /// of it.
+    /// Runs an operation on the current register of slot `number`, and records its result.
     ///
     /// @throws CallFailure as `call` does
-    Result register(int client, int number, Action action, Question question) throws Exception {
+    Result register(int client, int number, Action action, KeyedCall call) throws Exception {
         var use = use(number);
         try {
-            return register(client, use.key, action, () -> question.ask(use.key));
+            return register(client, use.key, action, () -> call.call(use.key));
         } catch (CallFailure failure) {
             if (failure.mayHaveHappened()) {
-                noteOpen(use);
+                recordOpen(use);
             }
             throw failure;
         }
     }
 
-    /// Asks something of the register `key`.
-    interface Question {
-        Result ask(String key) throws Exception;
+    /// An operation on the register `key`.
+    interface KeyedCall {
+        Result call(String key) throws Exception;
     }
 
     private synchronized RegisterUse use(int number) {
@@ -80,20 +79,20 @@ final class ClientHistory {
         return use;
     }
 
-    private synchronized void noteOpen(RegisterUse use) {
+    private synchronized void recordOpen(RegisterUse use) {
         use.open++;
     }
 
-    /// Runs an operation on a register, and records its result. If it fails, the operation may have
-    /// happened or certainly did not.
+    /// Runs an operation on a register, and records its result. A failed operation is recorded as
+    /// indeterminate, unless it certainly had no effect.
     ///
     /// @throws CallFailure as `call` does
     Result register(int client, String key, Action action, Callable<Result> call) throws Exception {
         var number = begin(client, key, action);
         try {
-            var answer = call.call();
-            end(number, answer);
-            return answer;
+            var result = call.call();
+            end(number, result);
+            return result;
         } catch (CallFailure failure) {
             if (!failure.mayHaveHappened()) {
                 discard(number);
@@ -108,12 +107,12 @@ final class ClientHistory {
     void receipt(String key, Runnable call) {
         try {
             call.run();
-            note(acknowledged, key);
+            recordReceipt(acknowledged, key);
         } catch (CallFailure failure) {
             if (failure.mayHaveHappened()) {
-                noteDoubt();
+                recordIndeterminate();
             } else {
-                note(refused, key);
+                recordReceipt(rejected, key);
             }
             throw failure;
         }
@@ -123,20 +122,20 @@ final class ClientHistory {
         return registers.begin(client, key, action, System.nanoTime());
     }
 
-    private synchronized void end(int number, Result answer) {
-        registers.end(number, answer, System.nanoTime());
+    private synchronized void end(int number, Result result) {
+        registers.end(number, result, System.nanoTime());
     }
 
     private synchronized void discard(int number) {
         registers.discard(number);
     }
 
-    private synchronized void note(Set<String> receipts, String key) {
+    private synchronized void recordReceipt(Set<String> receipts, String key) {
         receipts.add(key);
     }
 
-    private synchronized void noteDoubt() {
-        doubtful++;
+    private synchronized void recordIndeterminate() {
+        indeterminate++;
     }
 
     /// All registers that were used.
@@ -146,8 +145,8 @@ final class ClientHistory {
         return keys;
     }
 
-    /// The answers of registers that are wrong.
-    synchronized List<String> wrongAnswers() {
+    /// The linearizability violations in the register history.
+    synchronized List<String> registerViolations() {
         var checker = new LinearizabilityChecker<>(new Register(), STEPS_MAX);
         return switch (checker.check(registers.operations())) {
             case Verdict.Linearizable() -> List.of();
@@ -156,34 +155,34 @@ final class ClientHistory {
         };
     }
 
-    /// The errors in the receipts of a member.
-    synchronized List<String> wrongReceipts(int member, Set<String> present) {
-        var wrong = new ArrayList<String>();
+    /// The lost and the unexpected receipts of a member.
+    synchronized List<String> receiptViolations(int member, Set<String> present) {
+        var violations = new ArrayList<String>();
         for (var key : acknowledged) {
             if (!present.contains(key)) {
-                wrong.add("member %d lacks %s, which was acknowledged".formatted(member, key));
+                violations.add("member %d lacks %s, which was acknowledged".formatted(member, key));
             }
         }
-        for (var key : refused) {
+        for (var key : rejected) {
             if (present.contains(key)) {
-                wrong.add("member %d has %s, which was not written".formatted(member, key));
+                violations.add("member %d has %s, which was rejected".formatted(member, key));
             }
         }
-        return wrong;
+        return violations;
     }
 
     /// Counts of operations and results.
     synchronized String summary() {
         var operations = registers.operations();
         var open = operations.stream().filter(RecordedOperation::isOpen).count();
-        return "%d operations on %d registers, of which %d without an answer; %d writes once, %d"
+        return "%d operations on %d registers, of which %d indeterminate; %d receipts, %d"
                         .formatted(
                                 operations.size(),
                                 keys().size(),
                                 open,
-                                acknowledged.size() + refused.size() + doubtful,
+                                acknowledged.size() + rejected.size() + indeterminate,
                                 acknowledged.size())
-                + " acknowledged, %d not done, %d may have been"
-                        .formatted(refused.size(), doubtful);
+                + " acknowledged, %d rejected, %d indeterminate"
+                        .formatted(rejected.size(), indeterminate);
     }
 }

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 class ClientHistoryTest {
     private static final int OPERATIONS = 3_000;
 
-    /// How many operations later a write may happen whose client has given up.
+    /// The maximum delay, in operations, with which a timed-out write takes effect.
     private static final int DELAY = 40;
 
     private final Register model = new Register();
@@ -29,28 +29,28 @@ class ClientHistoryTest {
     private final Queue<Runnable> late = new ArrayDeque<>();
     private final ClientHistory history = new ClientHistory();
 
-    /// As on a machine so slow that clients give up most of their writes, which happen later.
+    /// Simulates a machine so slow that most writes time out and take effect later.
     @Test
-    void comesToAVerdictAlsoWhereMostWritesHaveNoAnswer() throws Exception {
+    void reachesAVerdictWhenMostWritesAreIndeterminate() throws Exception {
         var random = new SplittableRandom(1);
         for (var i = 0; i < OPERATIONS; i++) {
             var action = RegisterActionGenerator.draw(random, "" + i, null);
-            var isGivenUp = !(action instanceof Action.Get) && random.nextInt(3) > 0;
+            var timesOut = !(action instanceof Action.Get) && random.nextInt(3) > 0;
             try {
-                history.register(1, 0, action, key -> carryOut(key, action, isGivenUp));
-            } catch (CallFailure givenUp) {
-                assertThat(givenUp.mayHaveHappened()).isTrue();
+                history.register(1, 0, action, key -> execute(key, action, timesOut));
+            } catch (CallFailure timeout) {
+                assertThat(timeout.mayHaveHappened()).isTrue();
             }
             if (late.size() > random.nextInt(DELAY)) {
                 late.remove().run();
             }
         }
 
-        assertThat(history.wrongAnswers()).isEmpty();
+        assertThat(history.registerViolations()).isEmpty();
     }
 
-    private Result carryOut(String key, Action action, boolean isGivenUp) {
-        if (isGivenUp) {
+    private Result execute(String key, Action action, boolean timesOut) {
+        if (timesOut) {
             late.add(() -> apply(key, action));
             throw new CallFailure(FailureReason.TIMED_OUT, "late", true);
         }

@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
-/// Clients that read and write until it is over. Half of what they ask goes to any member that
-/// answers, half to one member alone, be it cut off or not.
+/// Clients that read and write until they are stopped. Half of the requests may fail over to any
+/// member; the others are pinned to one member, even if it is partitioned.
 final class ClientWorkload implements AutoCloseable {
     private static final int READERS_AND_WRITERS = 6;
     private static final int REGISTERS = 8;
@@ -44,38 +44,38 @@ final class ClientWorkload implements AutoCloseable {
     private final List<BalsaClient> single;
     private final ClientHistory clientHistory;
     private final List<Thread> threads = new ArrayList<>();
-    private final ConcurrentLinkedQueue<Throwable> surprises = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Throwable> unexpectedErrors = new ConcurrentLinkedQueue<>();
     private final ConcurrentSkipListMap<FailureReason, Integer> failures =
             new ConcurrentSkipListMap<>();
-    private volatile boolean isOver;
-    private volatile boolean isHurried;
+    private volatile boolean isStopped;
+    private volatile boolean isFlooding;
 
-    private interface Asking {
-        void ask(int count) throws Exception;
+    private interface Step {
+        void run(int count) throws Exception;
     }
 
-    /// @param everywhere goes to any member
-    /// @param single each goes to one member alone
+    /// @param everywhere a client of all members
+    /// @param single one client per member
     ClientWorkload(BalsaClient everywhere, List<BalsaClient> single, ClientHistory clientHistory) {
         this.everywhere = everywhere;
         this.single = single;
         this.clientHistory = clientHistory;
     }
 
-    /// @param seed says what is asked; what is answered depends on the moment
+    /// @param seed determines the requests; their results depend on timing
     void start(long seed) {
         var random = new SplittableRandom(seed);
         for (var client = 0; client < READERS_AND_WRITERS; client++) {
-            var asking = new Client(client, random.split());
-            repeat("client-" + client, asking::ask);
+            var registers = new Client(client, random.split());
+            repeat("client-" + client, registers::run);
         }
-        repeat("receipts", this::writeOnce);
-        repeat("bulk", this::writeMuch);
+        repeat("receipts", this::writeReceipt);
+        repeat("bulk", this::writeBulk);
     }
 
-    /// From now on, fill the logs as fast as possible, or do not.
-    void hurry(boolean isHurried) {
-        this.isHurried = isHurried;
+    /// Sets whether bulk writes fill the logs as fast as possible.
+    void flood(boolean isFlooding) {
+        this.isFlooding = isFlooding;
     }
 
     /// How often calls failed, by reason.
@@ -83,45 +83,45 @@ final class ClientWorkload implements AutoCloseable {
         return failures.toString();
     }
 
-    /// What the clients did not expect, such as failures that are bugs.
-    List<Throwable> surprises() {
-        return List.copyOf(surprises);
+    /// Failures that no fault explains.
+    List<Throwable> unexpectedErrors() {
+        return List.copyOf(unexpectedErrors);
     }
 
-    /// Returns when nothing is under way any more.
-    void end() throws InterruptedException {
-        isOver = true;
+    /// Stops the clients, and waits for their outstanding requests.
+    void stop() throws InterruptedException {
+        isStopped = true;
         for (var thread : threads) {
             thread.join();
         }
     }
 
-    /// Asks nothing more.
+    /// Stops the clients without waiting.
     @Override
     public void close() {
-        isOver = true;
+        isStopped = true;
     }
 
-    private void repeat(String name, Asking asking) {
+    private void repeat(String name, Step step) {
         threads.add(
                 Thread.ofPlatform()
                         .name(name)
                         .start(() -> {
                             try {
-                                for (var count = 0; !isOver; count++) {
-                                    repeat(asking, count);
+                                for (var count = 0; !isStopped; count++) {
+                                    repeat(step, count);
                                 }
                             } catch (InterruptedException _) {
                                 Thread.currentThread().interrupt();
-                            } catch (Exception | AssertionError surprise) {
-                                surprises.add(surprise);
+                            } catch (Exception | AssertionError error) {
+                                unexpectedErrors.add(error);
                             }
                         }));
     }
 
-    private void repeat(Asking asking, int count) throws Exception {
+    private void repeat(Step step, int count) throws Exception {
         try {
-            asking.ask(count);
+            step.run(count);
         } catch (CallFailure failure) {
             failures.merge(failure.reason(), 1, Integer::sum);
             switch (failure.reason()) {
@@ -135,7 +135,7 @@ final class ClientWorkload implements AutoCloseable {
                         UNSUPPORTED,
                         COMPACTED,
                         NOT_FOUND ->
-                        surprises.add(failure);
+                        unexpectedErrors.add(failure);
                 case UNKNOWN_MEMBER,
                         UNREACHABLE,
                         NO_LEADER,
@@ -154,20 +154,20 @@ final class ClientWorkload implements AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
 
-    private void writeOnce(int count) {
+    private void writeReceipt(int count) {
         var key = "%s%06d".formatted(RECEIPTS, count);
         clientHistory.receipt(key, () -> everywhere.keys().put(key, "text of " + key));
     }
 
-    private void writeMuch(int count) throws InterruptedException {
-        if (!isHurried) {
+    private void writeBulk(int count) throws InterruptedException {
+        if (!isFlooding) {
             TimeUnit.MILLISECONDS.sleep(BULK_PAUSE_MILLIS);
         }
         var key = ByteString.copyFromUtf8("bulk-" + count % BULK_KEYS);
         everywhere.keys().put(key, ByteString.copyFrom(new byte[BULK_BYTES]));
     }
 
-    /// One of those who use the registers.
+    /// A client of the registers.
     private final class Client {
         private final int number;
         private final SplittableRandom random;
@@ -178,31 +178,31 @@ final class ClientWorkload implements AutoCloseable {
             this.random = random;
         }
 
-        void ask(int count) throws Exception {
+        void run(int count) throws Exception {
             var register = random.nextInt(REGISTERS);
             var action =
                     RegisterActionGenerator.draw(random, "%d-%d".formatted(number, count), seen);
-            var keys = someone().keys().withTimeout(Duration.ofSeconds(random.nextInt(1, 6)));
+            var keys = chooseClient().keys().withTimeout(Duration.ofSeconds(random.nextInt(1, 6)));
             var consistency =
                     random.nextBoolean() ? Consistency.LINEARIZABLE : Consistency.FOLLOWER;
-            var answer =
+            var result =
                     clientHistory.register(
                             number,
                             register,
                             action,
-                            key -> carryOut(keys, key, action, consistency));
-            if (answer instanceof Result.Value(var value)) {
+                            key -> execute(keys, key, action, consistency));
+            if (result instanceof Result.Value(var value)) {
                 seen = value;
             }
         }
 
-        private BalsaClient someone() {
+        private BalsaClient chooseClient() {
             return random.nextBoolean() ? everywhere : single.get(random.nextInt(single.size()));
         }
     }
 
-    /// Asks a register through a client, in the words of the checker.
-    static Result carryOut(Keys keys, String name, Action action, Consistency consistency) {
+    /// Executes an action of the checker's register model through a client.
+    static Result execute(Keys keys, String name, Action action, Consistency consistency) {
         var key = ByteString.copyFromUtf8(name);
         return switch (action) {
             case Action.Get() ->

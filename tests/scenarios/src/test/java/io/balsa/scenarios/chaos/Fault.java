@@ -2,19 +2,18 @@ package io.balsa.scenarios.chaos;
 
 import java.util.SortedSet;
 
-/// The kinds of faults. Members are numbered from 1. [#LEADER] stands for the member that leads at
-/// that time.
+/// The kinds of faults. Members are numbered from 1. [#LEADER] means the leader at that time.
 sealed interface Fault {
     int LEADER = 0;
 
-    /// The network separates these members from the others.
-    record Split(SortedSet<Integer> side) implements Fault {}
+    /// The network partitions these members from the others.
+    record Partition(SortedSet<Integer> side) implements Fault {}
 
     /// The member receives nothing from the others, but they receive its messages.
-    record Deaf(int member) implements Fault {}
+    record DropInbound(int member) implements Fault {}
 
     /// The others receive nothing from the member, but it receives their messages.
-    record Mute(int member) implements Fault {}
+    record DropOutbound(int member) implements Fault {}
 
     /// The member is killed.
     record Kill(int member) implements Fault {}
@@ -32,17 +31,17 @@ sealed interface Fault {
     record AllDisksFull() implements Fault {}
 
     /// The members are killed and restarted one after the other, beginning with the first.
-    record Storm(int first, int restarts) implements Fault {}
+    record RestartStorm(int first, int restarts) implements Fault {}
 
     /// These members become the voters, and the others learners.
-    record Voters(SortedSet<Integer> members) implements Fault {}
+    record ChangeVoters(SortedSet<Integer> members) implements Fault {}
 
     /// The member loses all its data, and is replaced by a new one.
     record LoseDisk(int member) implements Fault {}
 
     /// The member's messages are slow, and many are lost.
-    record Thin(int member) implements Fault {}
+    record Throttle(int member) implements Fault {}
 
     /// Leadership is transferred to another member.
-    record HandOver() implements Fault {}
+    record TransferLeadership() implements Fault {}
 }

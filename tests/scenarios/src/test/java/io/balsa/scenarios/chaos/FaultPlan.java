@@ -22,22 +22,22 @@ record FaultPlan(long seed, List<Step> steps) {
 
     /// The kinds of faults. Each is used once before any is used again.
     private enum Kind {
-        SPLIT,
-        DEAF,
-        MUTE,
+        PARTITION,
+        DROP_INBOUND,
+        DROP_OUTBOUND,
         KILL,
         KILL_ALL,
         PAUSE,
         FULL_DISK,
         ALL_DISKS_FULL,
-        STORM,
-        VOTERS,
-        HAND_OVER,
-        THIN,
+        RESTART_STORM,
+        CHANGE_VOTERS,
+        TRANSFER_LEADERSHIP,
+        THROTTLE,
         LOSE_DISK
     }
 
-    /// A time without faults, then these faults, which end after `hold`.
+    /// A quiet period, then these faults, which last for `hold`.
     record Step(Duration quiet, List<Fault> faults, Duration hold) {
         Duration length() {
             return quiet.plus(hold);
@@ -45,17 +45,17 @@ record FaultPlan(long seed, List<Step> steps) {
     }
 
     /// @param length the steps take at least this long
-    static FaultPlan draw(long seed, int members, Duration length) {
-        return new Drawing(seed, members).plan(length);
+    static FaultPlan generate(long seed, int members, Duration length) {
+        return new Generator(seed, members).plan(length);
     }
 
-    private static final class Drawing {
+    private static final class Generator {
         private final long seed;
         private final int members;
         private final SplittableRandom random;
         private final List<Kind> deck = new ArrayList<>();
 
-        Drawing(long seed, int members) {
+        Generator(long seed, int members) {
             this.seed = seed;
             this.members = members;
             this.random = new SplittableRandom(seed);
@@ -78,7 +78,7 @@ record FaultPlan(long seed, List<Step> steps) {
             faults.add(fault(first));
             if (random.nextInt(100) < TWICE_PERCENT) {
                 var second = kind();
-                if (isBearable(first, second)) {
+                if (isSurvivable(first, second)) {
                     faults.add(fault(second));
                 }
             }
@@ -90,26 +90,28 @@ record FaultPlan(long seed, List<Step> steps) {
 
         /// A lost disk must not be combined with another lost one or with a change of the voters,
         /// because the majority could be lost.
-        private static boolean isBearable(Kind first, Kind second) {
+        private static boolean isSurvivable(Kind first, Kind second) {
             var kinds = EnumSet.of(first, second);
             return !kinds.contains(Kind.LOSE_DISK)
-                    || (kinds.size() == 2 && !kinds.contains(Kind.VOTERS));
+                    || (kinds.size() == 2 && !kinds.contains(Kind.CHANGE_VOTERS));
         }
 
         private Fault fault(Kind kind) {
             return switch (kind) {
-                case SPLIT -> new Fault.Split(some(1, members / 2));
-                case DEAF -> new Fault.Deaf(victim());
-                case MUTE -> new Fault.Mute(victim());
+                case PARTITION -> new Fault.Partition(randomMembers(1, members / 2));
+                case DROP_INBOUND -> new Fault.DropInbound(victim());
+                case DROP_OUTBOUND -> new Fault.DropOutbound(victim());
                 case KILL -> new Fault.Kill(victim());
                 case KILL_ALL -> new Fault.KillAll();
                 case PAUSE -> new Fault.Pause(victim());
                 case FULL_DISK -> new Fault.FullDisk(victim(), random.nextBoolean());
                 case ALL_DISKS_FULL -> new Fault.AllDisksFull();
-                case STORM -> new Fault.Storm(anyone(), random.nextInt(2, RESTARTS_MAX + 1));
-                case VOTERS -> new Fault.Voters(some(members / 2 + 1, members));
-                case HAND_OVER -> new Fault.HandOver();
-                case THIN -> new Fault.Thin(victim());
+                case RESTART_STORM ->
+                        new Fault.RestartStorm(randomMember(), random.nextInt(2, RESTARTS_MAX + 1));
+                case CHANGE_VOTERS ->
+                        new Fault.ChangeVoters(randomMembers(members / 2 + 1, members));
+                case TRANSFER_LEADERSHIP -> new Fault.TransferLeadership();
+                case THROTTLE -> new Fault.Throttle(victim());
                 case LOSE_DISK -> new Fault.LoseDisk(victim());
             };
         }
@@ -121,20 +123,20 @@ record FaultPlan(long seed, List<Step> steps) {
             return deck.remove(random.nextInt(deck.size()));
         }
 
-        /// The leader is chosen as often as any other member.
+        /// The leader half of the time, otherwise a random member.
         private int victim() {
-            return random.nextBoolean() ? Fault.LEADER : anyone();
+            return random.nextBoolean() ? Fault.LEADER : randomMember();
         }
 
-        private int anyone() {
+        private int randomMember() {
             return random.nextInt(1, members + 1);
         }
 
-        private SortedSet<Integer> some(int fewest, int most) {
+        private SortedSet<Integer> randomMembers(int fewest, int most) {
             var count = random.nextInt(fewest, most + 1);
             var chosen = new TreeSet<Integer>();
             while (chosen.size() < count) {
-                chosen.add(anyone());
+                chosen.add(randomMember());
             }
             return chosen;
         }

@@ -15,16 +15,17 @@ class FaultPlanTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
-    void aSeedSaysEverything() {
-        assertThat(FaultPlan.draw(7, 5, MINUTE)).isEqualTo(FaultPlan.draw(7, 5, MINUTE));
-        assertThat(FaultPlan.draw(7, 5, MINUTE)).isNotEqualTo(FaultPlan.draw(8, 5, MINUTE));
+    void theSeedDeterminesThePlan() {
+        assertThat(FaultPlan.generate(7, 5, MINUTE)).isEqualTo(FaultPlan.generate(7, 5, MINUTE));
+        assertThat(FaultPlan.generate(7, 5, MINUTE)).isNotEqualTo(FaultPlan.generate(8, 5, MINUTE));
     }
 
     @Test
-    void aLongerPlanBeginsAsTheShorterOneDoes() {
-        var shorter = FaultPlan.draw(7, 3, MINUTE).steps();
+    void aShorterPlanIsAPrefixOfALongerOne() {
+        var shorter = FaultPlan.generate(7, 3, MINUTE).steps();
 
-        assertThat(FaultPlan.draw(7, 3, MINUTE.multipliedBy(5)).steps()).startsWith(array(shorter));
+        assertThat(FaultPlan.generate(7, 3, MINUTE.multipliedBy(5)).steps())
+                .startsWith(array(shorter));
     }
 
     private static Step[] array(List<Step> steps) {
@@ -35,7 +36,7 @@ class FaultPlanTest {
     void everyKindOfFaultOccurs() {
         for (var members = 3; members <= 5; members += 2) {
             var kinds =
-                    FaultPlan.draw(1, members, MINUTE).steps().stream()
+                    FaultPlan.generate(1, members, MINUTE).steps().stream()
                             .flatMap(step -> step.faults().stream())
                             .map(Object::getClass)
                             .collect(toSet());

@@ -18,36 +18,36 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Clients that each keep a key with a lease, for some seconds at a time. While a client holds its
-/// lease, by its own clock, its key is there. In the end, no lease and no key is left.
+/// Clients that each attach a key to a lease for a few seconds at a time. While a client holds its
+/// lease by its own clock, the key must exist. At the end, no lease or key may remain.
 final class LeaseHolders implements AutoCloseable {
     private static final int HOLDERS = 3;
     private static final String PREFIX = "held-";
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final long PAUSE_MILLIS = 50;
 
-    /// How often a client looks at its key before it begins anew.
-    private static final int LOOKS = 100;
+    /// How often a client reads its key before it starts over.
+    private static final int CHECKS = 100;
 
     private final BalsaClient client;
     private final List<Thread> threads = new ArrayList<>();
-    private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
+    private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private final AtomicInteger held = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();
-    private volatile boolean isOver;
+    private volatile boolean isStopped;
 
-    /// @param client goes to any member
+    /// @param client a client of all members
     LeaseHolders(BalsaClient client) {
         this.client = client;
         for (var number = 0; number < HOLDERS; number++) {
             var name = PREFIX + number + "-";
-            threads.add(Thread.ofPlatform().name(name).start(() -> holdAgainAndAgain(name)));
+            threads.add(Thread.ofPlatform().name(name).start(() -> holdRepeatedly(name)));
         }
     }
 
-    private void holdAgainAndAgain(String name) {
+    private void holdRepeatedly(String name) {
         try {
-            for (var count = 0; !isOver; count++) {
+            for (var count = 0; !isStopped; count++) {
                 try {
                     hold(name + count, count % 2 == 0);
                 } catch (CallFailure _) {
@@ -59,13 +59,12 @@ final class LeaseHolders implements AutoCloseable {
         }
     }
 
-    /// @param vanishes whether the client leaves its lease to the group in the end, as if it had
-    ///   died
+    /// @param vanishes whether the client finally lets its lease expire, as if it had crashed
     private void hold(String key, boolean vanishes) throws InterruptedException {
         try (var lease = client.leases().keepAlive(TTL)) {
             client.keys().put(key, "", lease.id());
             held.incrementAndGet();
-            for (var look = 0; look < LOOKS && !isOver && isThere(key, lease); look++) {
+            for (var check = 0; check < CHECKS && !isStopped && exists(key, lease); check++) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
             if (vanishes) {
@@ -74,11 +73,11 @@ final class LeaseHolders implements AutoCloseable {
         }
     }
 
-    /// Looks for the key. The lease is asked afterwards, so it was held when the key was read.
-    private boolean isThere(String key, KeptLease lease) {
-        boolean isThere;
+    /// Reads the key. The lease is checked afterwards, so it was still held during the read.
+    private boolean exists(String key, KeptLease lease) {
+        boolean exists;
         try {
-            isThere = client.keys().text(key).isPresent();
+            exists = client.keys().text(key).isPresent();
         } catch (CallFailure _) {
             return true;
         }
@@ -86,21 +85,21 @@ final class LeaseHolders implements AutoCloseable {
             lost.incrementAndGet();
             return false;
         }
-        if (!isThere) {
-            wrong.add(key + " is gone, and its lease is " + lease.state());
+        if (!exists) {
+            violations.add(key + " is gone, and its lease is " + lease.state());
         }
-        return isThere;
+        return exists;
     }
 
-    /// What is wrong, once all clients have stopped and the group has ended their leases.
-    List<String> wrong() throws Exception {
-        isOver = true;
+    /// Stops the clients, waits for their leases to expire, and returns the violations.
+    List<String> violations() throws Exception {
+        isStopped = true;
         for (var thread : threads) {
             thread.join();
         }
-        Polling.untilTrue("no lease and no key of theirs is left", this::isAllGone);
+        Polling.untilTrue("all leases and their keys are gone", this::isAllGone);
         System.out.printf("%s leases were held, %s of them lost%n", held, lost);
-        return List.copyOf(wrong);
+        return List.copyOf(violations);
     }
 
     private boolean isAllGone() {
@@ -115,6 +114,6 @@ final class LeaseHolders implements AutoCloseable {
 
     @Override
     public void close() {
-        isOver = true;
+        isStopped = true;
     }
 }

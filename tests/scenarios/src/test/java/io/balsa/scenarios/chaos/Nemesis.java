@@ -11,13 +11,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Carries out a [FaultPlan], and prints each step.
+/// Injects the faults of a [FaultPlan], and prints each step.
 final class Nemesis {
 
     private static final long STORM_PAUSE_MILLIS = 400;
 
     /// The number of checks whether members have noticed their full disks.
-    private static final int FULL_DISK_TRIES = 40;
+    private static final int FULL_DISK_POLLS = 40;
 
     private static final long FULL_DISK_MILLIS = 200;
 
@@ -34,12 +34,11 @@ final class Nemesis {
         this.workload = workload;
     }
 
-    /// Carries out the plan until it ends, or until this time has passed without the time for
-    /// recovery.
+    /// Runs the plan until it ends or `length` has elapsed. The last step still recovers.
     ///
     /// @return the number of steps
-    /// @throws AssertionError if the group does not recover from a step, or a member ends by itself
-    int carryOut(FaultPlan plan, Duration length) throws Exception {
+    /// @throws AssertionError if the cluster does not recover from a step, or a member exits
+    int execute(FaultPlan plan, Duration length) throws Exception {
         var steps = 0;
         for (var step : plan.steps()) {
             if (elapsed().compareTo(length) >= 0) {
@@ -48,17 +47,17 @@ final class Nemesis {
             steps++;
             sleep(step.quiet());
             for (var fault : step.faults()) {
-                begin(fault);
+                inject(fault);
                 done.merge(fault.getClass().getSimpleName(), 1, Integer::sum);
             }
             sleep(step.hold());
             awaitFullDisks();
             cluster.requireAllRunning();
-            workload.hurry(false);
+            workload.flood(false);
             cluster.restore();
-            say("all runs again");
+            print("faults removed");
             cluster.recover();
-            say("all is well");
+            print("recovered");
         }
         return steps;
     }
@@ -68,27 +67,28 @@ final class Nemesis {
         return done.toString();
     }
 
-    private void begin(Fault fault) throws Exception {
-        say(fault.toString());
+    private void inject(Fault fault) throws Exception {
+        print(fault.toString());
         switch (fault) {
-            case Fault.Split(var side) -> split(side);
-            case Fault.Deaf(var member) -> deafen(someone(member));
-            case Fault.Mute(var member) -> mute(someone(member));
-            case Fault.Kill(var member) -> cluster.process(someone(member)).kill();
+            case Fault.Partition(var side) -> partition(side);
+            case Fault.DropInbound(var member) -> dropInbound(resolve(member));
+            case Fault.DropOutbound(var member) -> dropOutbound(resolve(member));
+            case Fault.Kill(var member) -> cluster.process(resolve(member)).kill();
             case Fault.KillAll() -> killAll();
-            case Fault.Pause(var member) -> cluster.process(someone(member)).pause();
+            case Fault.Pause(var member) -> cluster.process(resolve(member)).pause();
             case Fault.FullDisk(var member, var isRestarted) ->
-                    fillDisk(someone(member), isRestarted);
+                    fillDisk(resolve(member), isRestarted);
             case Fault.AllDisksFull() -> fillAllDisks();
-            case Fault.Storm(var first, var restarts) -> storm(first, restarts);
-            case Fault.Voters(var members) -> vote(members);
-            case Fault.HandOver() -> change("HandOver", () -> cluster.admin().transfer());
-            case Fault.Thin(var member) -> cluster.networks().thin(someone(member));
-            case Fault.LoseDisk(var member) -> loseDisk(someone(member));
+            case Fault.RestartStorm(var first, var restarts) -> restartStorm(first, restarts);
+            case Fault.ChangeVoters(var members) -> changeVoters(members);
+            case Fault.TransferLeadership() ->
+                    change("TransferLeadership", () -> cluster.admin().transfer());
+            case Fault.Throttle(var member) -> cluster.networks().throttle(resolve(member));
+            case Fault.LoseDisk(var member) -> loseDisk(resolve(member));
         }
     }
 
-    private void split(SortedSet<Integer> side) throws IOException {
+    private void partition(SortedSet<Integer> side) throws IOException {
         for (var one : side) {
             for (var other : cluster.members()) {
                 if (!side.contains(other)) {
@@ -99,7 +99,7 @@ final class Nemesis {
         }
     }
 
-    private void deafen(int member) throws IOException {
+    private void dropInbound(int member) throws IOException {
         for (var other : cluster.members()) {
             if (other != member) {
                 cluster.networks().cut(other, member);
@@ -107,7 +107,7 @@ final class Nemesis {
         }
     }
 
-    private void mute(int member) throws IOException {
+    private void dropOutbound(int member) throws IOException {
         for (var other : cluster.members()) {
             if (other != member) {
                 cluster.networks().cut(member, other);
@@ -124,12 +124,12 @@ final class Nemesis {
     private void fillDisk(int member, boolean isRestarted)
             throws IOException, InterruptedException {
         if (cluster.slot(member).usesRocksDb()) {
-            say("  not done: with RocksDB, a member may stop when its disk is full");
-            done.merge("FullDisk not done", 1, Integer::sum);
+            print("  skipped: with RocksDB, a member may stop when its disk is full");
+            done.merge("FullDisk skipped", 1, Integer::sum);
             return;
         }
         full.put(member, cluster.slot(member).fillDisk());
-        workload.hurry(true);
+        workload.flood(true);
         if (isRestarted) {
             cluster.process(member).kill();
             cluster.start(member);
@@ -142,29 +142,29 @@ final class Nemesis {
         }
     }
 
-    /// Gives members time to notice their full disks. Members that are separated or paused may
+    /// Gives members time to notice their full disks. Members that are partitioned or paused may
     /// never notice.
     private void awaitFullDisks() throws IOException, InterruptedException {
         var filled = full.size();
-        for (var tries = FULL_DISK_TRIES; tries > 0 && !full.isEmpty(); tries--) {
+        for (var polls = FULL_DISK_POLLS; polls > 0 && !full.isEmpty(); polls--) {
             TimeUnit.MILLISECONDS.sleep(FULL_DISK_MILLIS);
             for (var each : Map.copyOf(full).entrySet()) {
                 var slot = cluster.slot(each.getKey());
                 if (slot.hasLoggedFullDisk(each.getValue())) {
                     full.remove(each.getKey());
-                    done.merge("met a full disk", 1, Integer::sum);
+                    done.merge("full disk noticed", 1, Integer::sum);
                 } else if (slot.isUp()) {
                     var _ = slot.fillDisk();
                 }
             }
         }
         if (filled > 0) {
-            say("  %d of %d met their full disks".formatted(filled - full.size(), filled));
+            print("  %d of %d noticed their full disks".formatted(filled - full.size(), filled));
         }
         full.clear();
     }
 
-    private void storm(int first, int restarts) throws IOException, InterruptedException {
+    private void restartStorm(int first, int restarts) throws IOException, InterruptedException {
         var members = cluster.members().size();
         for (var i = 0; i < restarts; i++) {
             var member = (first - 1 + i) % members + 1;
@@ -174,21 +174,21 @@ final class Nemesis {
         }
     }
 
-    private void vote(SortedSet<Integer> members) {
+    private void changeVoters(SortedSet<Integer> members) {
         var request = ChangeMembershipRequest.newBuilder().setRetain(true);
         for (var member : members) {
             request.addVoters(MemberAddress.newBuilder().setId(cluster.slot(member).id()));
         }
-        change("Voters", () -> cluster.admin().changeMembership(request.build()));
+        change("ChangeVoters", () -> cluster.admin().changeMembership(request.build()));
     }
 
-    /// Only if the others are a majority of the voters. Otherwise the group itself would be lost.
+    /// Only if the others are a majority of the voters. Otherwise the cluster itself would be lost.
     private void loseDisk(int member) throws IOException, InterruptedException {
         if (cluster.canLoseADisk()) {
             cluster.loseDisk(member);
         } else {
-            say("  not done: too few vote");
-            done.merge("LoseDisk not done", 1, Integer::sum);
+            print("  skipped: too few voters");
+            done.merge("LoseDisk skipped", 1, Integer::sum);
         }
     }
 
@@ -196,20 +196,20 @@ final class Nemesis {
     private void change(String what, Runnable request) {
         try {
             request.run();
-            say("  done");
+            print("  done");
         } catch (CallFailure failure) {
-            say("  not done: " + failure.reason());
-            done.merge(what + " not done", 1, Integer::sum);
+            print("  skipped: " + failure.reason());
+            done.merge(what + " skipped", 1, Integer::sum);
         }
     }
 
-    private int someone(int member) {
+    private int resolve(int member) {
         var chosen = member == Fault.LEADER ? cluster.leader().orElse(1) : member;
-        say("  member " + chosen);
+        print("  member " + chosen);
         return chosen;
     }
 
-    private void say(String what) {
+    private void print(String what) {
         System.out.printf("%7.1f s  %s%n", elapsed().toMillis() / 1_000.0, what);
     }
 

@@ -79,9 +79,9 @@ final class NetworkNamespaces implements AutoCloseable {
         ShellCommand.run("ip -n " + name + " link set lan up");
         ShellCommand.run("ip -n " + name + " link set lo up");
         filter(member, "add table inet chaos");
-        filter(member, "add set inet chaos unheard { type ipv4_addr ; }");
+        filter(member, "add set inet chaos blocked { type ipv4_addr ; }");
         filter(member, "add chain inet chaos input { type filter hook input priority 0 ; }");
-        filter(member, "add rule inet chaos input ip saddr @unheard drop");
+        filter(member, "add rule inet chaos input ip saddr @blocked drop");
     }
 
     private void plug(String port) throws IOException {
@@ -102,18 +102,18 @@ final class NetworkNamespaces implements AutoCloseable {
 
     /// From now on `to` receives nothing from `from`, not even acknowledgements.
     void cut(int from, int to) throws IOException {
-        filter(to, "add element inet chaos unheard { " + address(from) + " }");
+        filter(to, "add element inet chaos blocked { " + address(from) + " }");
     }
 
     /// From now on the member's messages are slow, and some are lost.
-    void thin(int member) throws IOException {
+    void throttle(int member) throws IOException {
         shape(member, "replace", " tbf rate 512kbit burst 16kb latency 300ms");
     }
 
     /// Ends all network faults.
-    void mend() throws IOException {
+    void heal() throws IOException {
         for (var member = 1; member <= members; member++) {
-            filter(member, "flush set inet chaos unheard");
+            filter(member, "flush set inet chaos blocked");
             shape(member, "replace", " pfifo");
         }
     }

@@ -13,23 +13,24 @@ import java.nio.file.Path;
 final class SmallDisk implements AutoCloseable {
     private static final byte[] ZEROS = new byte[64 << 10];
 
-    private final Path folder;
+    private final Path directory;
     private final int mebibytes;
 
-    private SmallDisk(Path folder, int mebibytes) {
-        this.folder = folder;
+    private SmallDisk(Path directory, int mebibytes) {
+        this.directory = directory;
         this.mebibytes = mebibytes;
     }
 
-    /// @param folder an empty folder, which becomes the root of the disk
-    static SmallDisk at(Path folder, int mebibytes) throws IOException {
-        var disk = new SmallDisk(folder, mebibytes);
+    /// @param directory an empty directory, which becomes the root of the disk
+    static SmallDisk at(Path directory, int mebibytes) throws IOException {
+        var disk = new SmallDisk(directory, mebibytes);
         disk.mount();
         return disk;
     }
 
     private void mount() throws IOException {
-        ShellCommand.run("mount -t tmpfs -o size=%dm balsa-chaos %s".formatted(mebibytes, folder));
+        ShellCommand.run(
+                "mount -t tmpfs -o size=%dm balsa-chaos %s".formatted(mebibytes, directory));
     }
 
     /// Deletes everything on the disk. No process may use it at that time.
@@ -46,7 +47,7 @@ final class SmallDisk implements AutoCloseable {
             }
         } catch (IOException full) {
             // Other processes may use or free some space at the same time.
-            if (Files.getFileStore(folder).getUsableSpace() > ZEROS.length) {
+            if (Files.getFileStore(directory).getUsableSpace() > ZEROS.length) {
                 throw full;
             }
         }
@@ -58,11 +59,11 @@ final class SmallDisk implements AutoCloseable {
     }
 
     private Path ballast() {
-        return folder.resolve("ballast");
+        return directory.resolve("ballast");
     }
 
     @Override
     public void close() throws IOException {
-        ShellCommand.run("umount -l " + folder);
+        ShellCommand.run("umount -l " + directory);
     }
 }

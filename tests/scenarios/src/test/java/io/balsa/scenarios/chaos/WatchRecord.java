@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// All that one watch was shown from a revision on, whatever became of its connections and members.
-/// Any thread may add to it.
+/// Everything that one watch received from a revision on, across reconnects. Thread-safe.
 final class WatchRecord {
     private final String name;
     private final KeyRange keys;
@@ -22,7 +21,7 @@ final class WatchRecord {
     private final List<KeyChanges> responses = new ArrayList<>();
 
     /// @param keys one key, or a range with an end
-    /// @param startRevision 0 when the first response tells
+    /// @param startRevision 0 to take it from the first response
     WatchRecord(String name, KeyRange keys, long startRevision) {
         this.name = name;
         this.keys = keys;
@@ -36,7 +35,7 @@ final class WatchRecord {
         responses.add(response);
     }
 
-    /// Up to this revision it has been shown everything.
+    /// The revision up to which it has received all events.
     synchronized long revision() {
         if (responses.isEmpty()) {
             return startRevision - 1;
@@ -55,13 +54,13 @@ final class WatchRecord {
         return responses.stream().flatMap(each -> each.changes().stream()).toList();
     }
 
-    /// What it was not promised.
+    /// The violations of the watch guarantees.
     ///
-    /// @param all every event there was, as another watch saw it
-    List<String> wrong(List<Change> all) {
-        var wrong = new ArrayList<String>();
-        wrong.addAll(disorder());
-        wrong.addAll(falsePrevious());
+    /// @param all every event, as other watches saw it
+    List<String> violations(List<Change> all) {
+        var violations = new ArrayList<String>();
+        violations.addAll(orderViolations());
+        violations.addAll(previousValueViolations());
         var first = startRevision();
         var last = revision();
         var expected =
@@ -70,9 +69,9 @@ final class WatchRecord {
                         .filter(event -> event.current().modRevision() >= first)
                         .filter(event -> event.current().modRevision() <= last)
                         .toList();
-        difference(events(), expected).ifPresent(wrong::add);
-        wrong.replaceAll(what -> name + ": " + what);
-        return wrong;
+        difference(events(), expected).ifPresent(violations::add);
+        violations.replaceAll(what -> name + ": " + what);
+        return violations;
     }
 
     private boolean isWanted(ByteString key) {
@@ -82,74 +81,74 @@ final class WatchRecord {
                 : order.compare(key, keys.first()) >= 0 && order.compare(key, keys.end()) < 0;
     }
 
-    /// Revisions go up from response to response, so that none is in two; none comes after it was
-    /// said that there was nothing more; and no key changes twice in one.
-    private synchronized List<String> disorder() {
-        var wrong = new ArrayList<String>();
-        var shown = startRevision - 1;
+    /// Revisions increase from response to response and never span two. No event is older than a
+    /// progress notification before it, and no revision changes a key twice.
+    private synchronized List<String> orderViolations() {
+        var violations = new ArrayList<String>();
+        var received = startRevision - 1;
         for (var response : responses) {
             var seen = new HashSet<String>();
-            var latest = shown;
+            var latest = received;
             for (var event : response.changes()) {
-                var pair = event.current();
-                var revision = pair.modRevision();
-                if (revision <= shown) {
-                    wrong.add("revision %d comes after %d".formatted(revision, shown));
+                var kv = event.current();
+                var revision = kv.modRevision();
+                if (revision <= received) {
+                    violations.add("revision %d comes after %d".formatted(revision, received));
                 }
                 if (revision < latest) {
-                    wrong.add("revision %d is behind %d".formatted(revision, latest));
+                    violations.add("revision %d is behind %d".formatted(revision, latest));
                 }
-                if (!seen.add(revision + " " + pair.key().toStringUtf8())) {
-                    wrong.add("revision %d changes a key twice".formatted(revision));
+                if (!seen.add(revision + " " + kv.key().toStringUtf8())) {
+                    violations.add("revision %d changes a key twice".formatted(revision));
                 }
                 latest = revision;
             }
-            shown = Math.max(latest, response.revision());
+            received = Math.max(latest, response.revision());
         }
-        return wrong;
+        return violations;
     }
 
-    /// Each event begins where the one before it of that key has ended.
-    private List<String> falsePrevious() {
-        var wrong = new ArrayList<String>();
+    /// The previous value of each event must be the result of the key's preceding event.
+    private List<String> previousValueViolations() {
+        var violations = new ArrayList<String>();
         Map<ByteString, Change> latest = new HashMap<>();
         for (var event : events()) {
-            var pair = event.current();
-            var before = latest.put(pair.key(), event);
+            var kv = event.current();
+            var before = latest.put(kv.key(), event);
             if (before != null && !before.isDeletion()) {
                 if (event.previous().isPresent()
                         && !event.previous().get().equals(before.current())) {
-                    wrong.add("before %s there was %s".formatted(event, before));
+                    violations.add("before %s there was %s".formatted(event, before));
                 }
             } else if (before != null && event.previous().isPresent()) {
-                wrong.add("before %s there was nothing".formatted(event));
+                violations.add("before %s there was nothing".formatted(event));
             }
-            if (event.previous().isPresent() && pair.createRevision() == pair.modRevision()) {
-                wrong.add("%s is no creation".formatted(event));
+            if (event.previous().isPresent() && kv.createRevision() == kv.modRevision()) {
+                violations.add("%s is a creation but has a previous value".formatted(event));
             }
         }
-        return wrong;
+        return violations;
     }
 
-    private static Optional<String> difference(List<Change> shown, List<Change> expected) {
+    private static Optional<String> difference(List<Change> received, List<Change> expected) {
         var at = 0;
-        while (at < Math.min(shown.size(), expected.size())
-                && isSame(shown.get(at), expected.get(at))) {
+        while (at < Math.min(received.size(), expected.size())
+                && isSame(received.get(at), expected.get(at))) {
             at++;
         }
-        return at == shown.size() && at == expected.size()
+        return at == received.size() && at == expected.size()
                 ? Optional.empty()
                 : Optional.of(
                         "%d events instead of %d; the first difference is at %d: %s instead of %s"
                                 .formatted(
-                                        shown.size(),
+                                        received.size(),
                                         expected.size(),
                                         at,
-                                        at(shown, at),
+                                        at(received, at),
                                         at(expected, at)));
     }
 
-    /// What was there before the compacted revision is no longer known to those who see it late.
+    /// A watch that receives an event after a compaction may lack its previous value.
     private static boolean isSame(Change one, Change other) {
         var isOneLate = one.previous().isEmpty() || other.previous().isEmpty();
         return isOneLate ? one.current().equals(other.current()) : one.equals(other);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Optional;
 
-/// What checks the promises of a watch notices when each of them is broken.
+/// The checker detects a violation of each watch guarantee.
 class WatchRecordTest {
     private static final Change FIRST = put("a", 2, 2, 1);
     private static final Change SECOND = after(put("a", 2, 3, 2), FIRST);
@@ -28,65 +28,65 @@ class WatchRecordTest {
     private final WatchRecord record = new WatchRecord("test", KeyRange.of(copyFromUtf8("a")), 2);
 
     @Test
-    void findsNothingWrongWithWhatIsRight() {
-        show(2, FIRST);
-        show(4, SECOND, THIRD);
-        show(4);
-        show(5, FOURTH);
-        assertThat(record.wrong(ALL)).isEmpty();
+    void acceptsACorrectHistory() {
+        receive(2, FIRST);
+        receive(4, SECOND, THIRD);
+        receive(4);
+        receive(5, FOURTH);
+        assertThat(record.violations(ALL)).isEmpty();
     }
 
     @Test
-    void noticesWhatIsMissing() {
-        show(2, FIRST);
-        show(5, FOURTH);
-        assertThat(record.wrong(ALL)).anyMatch(what -> what.contains("2 events instead of 4"));
+    void detectsMissingEvents() {
+        receive(2, FIRST);
+        receive(5, FOURTH);
+        assertThat(record.violations(ALL)).anyMatch(what -> what.contains("2 events instead of 4"));
     }
 
     @Test
-    void noticesWhatComesTwiceOrTooLate() {
-        show(2, FIRST);
-        show(4, SECOND, THIRD);
-        show(4, THIRD);
-        assertThat(record.wrong(ALL)).contains("test: revision 4 comes after 4");
+    void detectsDuplicateEvents() {
+        receive(2, FIRST);
+        receive(4, SECOND, THIRD);
+        receive(4, THIRD);
+        assertThat(record.violations(ALL)).contains("test: revision 4 comes after 4");
     }
 
     @Test
-    void noticesWhatComesInTheWrongOrder() {
-        show(4, FIRST, THIRD, SECOND);
-        assertThat(record.wrong(ALL)).contains("test: revision 3 is behind 4");
+    void detectsReorderedEvents() {
+        receive(4, FIRST, THIRD, SECOND);
+        assertThat(record.violations(ALL)).contains("test: revision 3 is behind 4");
     }
 
     @Test
-    void noticesWhatComesAfterItWasSaidThatThereIsNothing() {
-        show(3);
-        show(3, FIRST, SECOND);
-        assertThat(record.wrong(ALL)).contains("test: revision 2 comes after 3");
+    void detectsEventsBehindAProgressNotification() {
+        receive(3);
+        receive(3, FIRST, SECOND);
+        assertThat(record.violations(ALL)).contains("test: revision 2 comes after 3");
     }
 
     @Test
-    void noticesARevisionInTwoResponses() {
+    void detectsARevisionInTwoResponses() {
         var both = new WatchRecord("test", new KeyRange(copyFromUtf8("a"), copyFromUtf8("c")), 2);
         both.add(response(2, FIRST));
         both.add(response(3, SECOND));
         both.add(response(3, OTHER));
-        assertThat(both.wrong(ALL)).containsExactly("test: revision 3 comes after 3");
+        assertThat(both.violations(ALL)).containsExactly("test: revision 3 comes after 3");
     }
 
     @Test
-    void noticesWhatWasNotAskedFor() {
-        show(3, FIRST, SECOND, OTHER);
-        assertThat(record.wrong(ALL)).anyMatch(what -> what.contains("3 events instead of 2"));
+    void detectsEventsOutsideTheRange() {
+        receive(3, FIRST, SECOND, OTHER);
+        assertThat(record.violations(ALL)).anyMatch(what -> what.contains("3 events instead of 2"));
     }
 
     @Test
-    void noticesAWrongPreviousPair() {
-        show(2, FIRST);
-        show(3, after(put("a", 2, 3, 2), OTHER));
-        assertThat(record.wrong(ALL)).anyMatch(what -> what.startsWith("test: before "));
+    void detectsAWrongPreviousValue() {
+        receive(2, FIRST);
+        receive(3, after(put("a", 2, 3, 2), OTHER));
+        assertThat(record.violations(ALL)).anyMatch(what -> what.startsWith("test: before "));
     }
 
-    private void show(long revision, Change... events) {
+    private void receive(long revision, Change... events) {
         record.add(response(revision, events));
     }
 
@@ -95,8 +95,8 @@ class WatchRecordTest {
     }
 
     private static Change put(String key, long created, long modified, long version) {
-        var pair = new KeyValue(copyFromUtf8(key), ByteString.EMPTY, created, modified, version, 0);
-        return new Change(pair, Optional.empty());
+        var kv = new KeyValue(copyFromUtf8(key), ByteString.EMPTY, created, modified, version, 0);
+        return new Change(kv, Optional.empty());
     }
 
     private static Change delete(String key, long revision) {

@@ -23,10 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// Clients that watch keys until it is over: some go to any member, some to one alone, and some
-/// read slowly. What they see must fit together. A watch that a compaction overtakes begins anew.
+/// Clients that watch keys until they are stopped: some use any member, some are pinned to one, and
+/// some read slowly. Their histories must agree. A watch whose revision was compacted starts over.
 final class Watchers implements AutoCloseable {
-    /// Watches end when they are overtaken, or do not find a member at first.
+    /// Watches may end because of a compaction, or if they initially reach no member.
     private static final Set<String> EXPECTED_ENDS =
             Set.of("COMPACTED", "UNREACHABLE", "NO_LEADER", "STOPPED", "TIMED_OUT");
 
@@ -41,8 +41,8 @@ final class Watchers implements AutoCloseable {
     /// Why watches ended.
     private final Queue<String> ends = new ConcurrentLinkedQueue<>();
 
-    /// @param everywhere goes to any member
-    /// @param single each goes to one member alone
+    /// @param everywhere a client of all members
+    /// @param single one client per member
     Watchers(BalsaClient everywhere, List<BalsaClient> single) {
         this.everywhere = everywhere;
         for (var keys : List.of(REGISTERS, RECEIPTS)) {
@@ -59,29 +59,29 @@ final class Watchers implements AutoCloseable {
         return KeyRange.startingWith(ByteString.copyFromUtf8(prefix));
     }
 
-    /// What is wrong about what they saw, once all have seen the last write. Nobody else may write
-    /// any more.
-    List<String> wrong() throws Exception {
-        var wrong = new ArrayList<String>();
+    /// Waits until all watches have seen a final write, and returns the violations. All other
+    /// writers must have stopped.
+    List<String> violations() throws Exception {
+        var violations = new ArrayList<String>();
         for (var keys : List.of(REGISTERS, RECEIPTS)) {
-            var those = watchers.stream().filter(each -> each.keys.equals(keys)).toList();
+            var matching = watchers.stream().filter(each -> each.keys.equals(keys)).toList();
             var last = write(keys.first().concat(ByteString.copyFromUtf8("end")));
-            for (var watcher : those) {
+            for (var watcher : matching) {
                 Polling.untilTrue(
                         "%s has seen revision %d".formatted(watcher.name, last),
-                        ChaosCluster.RECOVERY,
+                        ChaosCluster.RECOVERY_TIMEOUT,
                         () -> watcher.latest().revision() >= last);
             }
-            var records = those.stream().flatMap(watcher -> watcher.records.stream()).toList();
+            var records = matching.stream().flatMap(watcher -> watcher.records.stream()).toList();
             var all = union(records);
-            records.forEach(record -> wrong.addAll(record.wrong(all)));
+            records.forEach(record -> violations.addAll(record.violations(all)));
             System.out.printf(
-                    "%d watches of %d events, %d times begun anew%n",
-                    those.size(), all.size(), records.size() - those.size());
+                    "%d watches of %d events, %d restarts%n",
+                    matching.size(), all.size(), records.size() - matching.size());
         }
         ends.removeAll(EXPECTED_ENDS);
-        ends.forEach(end -> wrong.add("a watch ended with " + end));
-        return wrong;
+        ends.forEach(end -> violations.add("a watch ended with " + end));
+        return violations;
     }
 
     /// Every event that any of them saw, in order.
@@ -104,9 +104,9 @@ final class Watchers implements AutoCloseable {
                 "a last write",
                 () -> {
                     try {
-                        var text = "text of " + key.toStringUtf8(); // As every receipt has it.
-                        var answer = everywhere.keys().put(key.toStringUtf8(), text);
-                        return Optional.of(answer.origin().revision());
+                        var text = "text of " + key.toStringUtf8(); // The value of a receipt.
+                        var response = everywhere.keys().put(key.toStringUtf8(), text);
+                        return Optional.of(response.origin().revision());
                     } catch (CallFailure _) {
                         return Optional.empty();
                     }
@@ -118,7 +118,7 @@ final class Watchers implements AutoCloseable {
         watchers.forEach(Watcher::close);
     }
 
-    /// Watches for as long as it takes.
+    /// A watch that restarts until it is closed.
     private static final class Watcher {
         private final String name;
         private final BalsaClient client;
@@ -126,7 +126,7 @@ final class Watchers implements AutoCloseable {
         private final long pauseMillis;
         private final List<WatchRecord> records = new CopyOnWriteArrayList<>();
         private final Queue<String> ends;
-        private volatile boolean isOver;
+        private volatile boolean isStopped;
 
         Watcher(
                 String name,
@@ -141,9 +141,9 @@ final class Watchers implements AutoCloseable {
             this.pauseMillis = pauseMillis;
         }
 
-        /// Begins now, whether for the first time or not.
+        /// Starts a new watch at the current revision.
         void begin() {
-            if (isOver) {
+            if (isStopped) {
                 return;
             }
             var record = new WatchRecord(name, keys, 0);
@@ -181,7 +181,7 @@ final class Watchers implements AutoCloseable {
         }
 
         void close() {
-            isOver = true;
+            isStopped = true;
         }
     }
 }

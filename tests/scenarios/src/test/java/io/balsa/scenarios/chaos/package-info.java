@@ -1,10 +1,9 @@
-/// Runs five members with many faults, while clients read and write. Each member has its own
-/// network and disk. Members are separated, killed, paused and restarted, their disks become full,
-/// and voters change.
+/// Injects faults into a cluster while clients read and write. Each member has its own network
+/// namespace and disk. Members are partitioned, killed, paused and restarted, their disks fill up,
+/// and the set of voters changes.
 ///
-/// Start with [FaultPlan], which chooses the faults from a seed, and [ChaosCluster], in which they
-/// happen. A [ClientHistory] records the results of the clients and is checked at the end.
-/// `scripts/chaos.sh` runs the test for any length of time.
+/// Start with [FaultPlan], which derives the faults from a seed, and [Nemesis], which injects them
+/// into a [ChaosCluster]. [ClientHistory] records the clients' results, and checks them at the end.
 @NullMarked
 package io.balsa.scenarios.chaos;
 

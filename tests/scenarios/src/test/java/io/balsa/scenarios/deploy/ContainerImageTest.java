@@ -12,12 +12,12 @@ import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// The image and the containers that compose makes of it.
+/// Checks the image and the compose files.
 class ContainerImageTest {
     private static final ContainerImage IMAGE = ContainerImage.ofTheRepository();
 
     @Test
-    void showsThePortsThatItListensOnAndKeepsItsDataInItsVolume() throws Exception {
+    void exposesItsPortsAndKeepsItsDataInAVolume() throws Exception {
         var member = IMAGE.member(Map.of());
 
         assertThat(IMAGE.ports())
@@ -27,7 +27,7 @@ class ContainerImageTest {
     }
 
     @Test
-    void startsWithWhatItCopies() throws Exception {
+    void copiesItsEntrypointAndHealthCheck() throws Exception {
         for (var name : new String[] {"launcher/balsa", "launcher/train", "image/healthy"}) {
             assertThat(IMAGE.dockerfile()).contains("deploy/" + name);
             assertThat(Files.isExecutable(YamlNode.DEPLOY.resolve(name))).isTrue();
@@ -35,22 +35,22 @@ class ContainerImageTest {
         assertThat(IMAGE.instruction("ENTRYPOINT")).contains("/opt/balsa/bin/balsa");
         assertThat(IMAGE.instruction("HEALTHCHECK")).contains("/opt/balsa/bin/healthy");
         assertThat(OpenApiRoutes.all()).contains("/health");
-        // Asked within the container, in the clear also where clients need certificates.
+        // The probe uses a plaintext port inside the container, even if clients need certificates.
         var member = IMAGE.member(Map.of());
         assertThat(member.metrics().ownPort(member.http().listen()))
                 .isEqualTo(new Address("127.0.0.1", 2381));
     }
 
     @Test
-    void composeFoundsAClusterOfThree() throws Exception {
+    void composeBootstrapsAClusterOfThree() throws Exception {
         var base = YamlNode.documents("compose/compose.yaml").getFirst().at("services");
         var clusters = new TreeSet<String>();
-        var founders = 0;
+        var bootstrapping = 0;
         for (var name : base.texts().keySet()) {
             var service = base.at(name);
             var member = IMAGE.member(service.at("environment").texts());
             var cluster = member.cluster();
-            founders += cluster.bootstrap() ? 1 : 0;
+            bootstrapping += cluster.bootstrap() ? 1 : 0;
             assertThat(cluster.peers()).hasSize(2);
             assertThat(member.node().advertised().host()).isEqualTo(name);
             assertThat(service.at("ports.0").text()).endsWith(":" + member.http().listen().port());
@@ -64,12 +64,12 @@ class ContainerImageTest {
 
         assertThat(base.texts()).hasSize(3);
         assertThat(clusters).hasSize(1);
-        assertThat(founders).isEqualTo(1);
+        assertThat(bootstrapping).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"node-0", "node-1", "node-2"})
-    void theFailoverScenarioFoundsByRequests(String name) throws Exception {
+    void theFailoverScenarioBootstrapsThroughTheApi(String name) throws Exception {
         var base = YamlNode.documents("compose/compose.yaml").getFirst().at("services");
         var over = YamlNode.documents("compose/failover.yaml").getFirst().at("services");
         var variables = base.at(name).at("environment").texts();

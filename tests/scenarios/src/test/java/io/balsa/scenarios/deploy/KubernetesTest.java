@@ -27,23 +27,23 @@ class KubernetesTest {
             YamlNode.documents("kubernetes/base/statefulset.yaml").getFirst();
     private static final YamlNode CONTAINER = SET.at("spec.template.spec.containers.0");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"startupProbe", "livenessProbe", "readinessProbe"})
-    void probesAskWhatMembersServe(String name) throws Exception {
+    void probesUseRoutesThatMembersServe(String name) throws Exception {
         var get = CONTAINER.at(name).at("httpGet");
         var path = get.at("path").text();
 
         assertThat(OpenApiRoutes.all()).contains(path.replaceFirst("\\?.*", ""));
-        assertThat(port(get.at("port").text())).isEqualTo(probed(member(0, "configuration")));
-        // Without the parameter, the answer is always 200.
+        assertThat(port(get.at("port").text())).isEqualTo(probePort(member(0, "static")));
+        // Without the parameter, the status is always 200.
         assertThat(path.endsWith("?status")).isEqualTo(path.startsWith("/ready"));
     }
 
     @Test
-    void servicesLeadToPortsOfThePods() throws Exception {
-        var member = member(0, "configuration");
+    void servicesTargetPortsOfThePods() throws Exception {
+        var member = member(0, "static");
         for (var service : YamlNode.documents("kubernetes/base/services.yaml")) {
             for (var port : service.at("spec.ports").items()) {
                 assertThat(port(port.at("targetPort").text()))
@@ -59,10 +59,10 @@ class KubernetesTest {
     }
 
     @Test
-    void theFirstThreeFoundOneClusterAndTheFourthJoinsIt() throws Exception {
+    void theFirstThreeBootstrapOneClusterAndTheFourthJoinsIt() throws Exception {
         var clusters = new TreeSet<String>();
         for (var pod = 0; pod < 4; pod++) {
-            var member = member(pod, "configuration");
+            var member = member(pod, "static");
             var all = new TreeSet<String>();
             member.cluster().peers().forEach(peer -> all.add(peer.id() + "=" + peer.address()));
             if (pod < 3) {
@@ -78,7 +78,7 @@ class KubernetesTest {
     }
 
     @Test
-    void theFailoverScenarioFoundsByRequests() throws Exception {
+    void theFailoverScenarioBootstrapsThroughTheApi() throws Exception {
         for (var pod = 0; pod < 3; pod++) {
             var cluster = member(pod, "request").cluster();
 
@@ -87,12 +87,12 @@ class KubernetesTest {
             assertThat(cluster.peers()).hasSize(pod > 0 ? 1 : 0);
         }
         // The overlay replaces this value with "request".
-        assertThat(CONTAINER.at("env.2.name").text()).isEqualTo("FOUNDING");
+        assertThat(CONTAINER.at("env.2.name").text()).isEqualTo("BOOTSTRAP");
     }
 
     @Test
-    void dataOutlivesAPodAndAPodHasTimeToEnd() throws Exception {
-        var member = member(0, "configuration");
+    void dataOutlivesAPodAndAPodHasTimeToShutDown() throws Exception {
+        var member = member(0, "static");
         var mounted =
                 CONTAINER.at("volumeMounts").items().stream()
                         .filter(mount ->
@@ -115,8 +115,8 @@ class KubernetesTest {
                 .isEqualTo("1");
     }
 
-    /// The port that probes ask without TLS, whatever clients need.
-    private static int probed(ServerConfig member) {
+    /// The plaintext port for probes.
+    private static int probePort(ServerConfig member) {
         var probes = member.metrics().ownPort(member.http().listen());
         assertThat(probes).isNotNull();
         return probes == null ? 0 : probes.port();
@@ -131,14 +131,14 @@ class KubernetesTest {
     }
 
     /// The final configuration of the member in a pod.
-    private ServerConfig member(int pod, String founding) throws Exception {
+    private ServerConfig member(int pod, String bootstrap) throws Exception {
         var settings = new TreeMap<>(settings("kubernetes/base/kustomization.yaml"));
-        if (founding.equals("request")) {
+        if (bootstrap.equals("request")) {
             settings.putAll(settings("kubernetes/failover/kustomization.yaml"));
         }
-        var told = started(pod, founding);
-        told.putAll(settings);
-        return IMAGE.member(told);
+        var variables = started(pod, bootstrap);
+        variables.putAll(settings);
+        return IMAGE.member(variables);
     }
 
     private static Map<String, String> settings(String file) {
@@ -155,8 +155,8 @@ class KubernetesTest {
     }
 
     /// Runs the start script of a pod, with a `balsa` command that prints its configuration.
-    private Map<String, String> started(int pod, String founding) throws Exception {
-        var balsa = folder.resolve("balsa");
+    private Map<String, String> started(int pod, String bootstrap) throws Exception {
+        var balsa = directory.resolve("balsa");
         Files.writeString(balsa, "#!/bin/sh\necho \"command=$*\"\nenv\n");
         Files.setPosixFilePermissions(balsa, PosixFilePermissions.fromString("rwx------"));
         var script = YamlNode.DEPLOY.resolve("kubernetes", "base", "start.sh").toString();
@@ -164,21 +164,21 @@ class KubernetesTest {
         var environment = builder.environment();
         var path = environment.get("PATH");
         environment.clear();
-        environment.put("PATH", folder + ":" + path);
+        environment.put("PATH", directory + ":" + path);
         environment.put("POD_NAME", "balsa-" + pod);
         environment.put("MEMBERS", CONTAINER.at("env.1.value").text());
-        environment.put("FOUNDING", founding);
+        environment.put("BOOTSTRAP", bootstrap);
         var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         assertThat(output).startsWith("command=serve\n");
-        var told = new TreeMap<String, String>();
+        var variables = new TreeMap<String, String>();
         output.lines()
                 .filter(line -> line.startsWith("BALSA_"))
                 .forEach(line -> {
                     var parts = line.split("=", 2);
-                    told.put(parts[0], parts[1]);
+                    variables.put(parts[0], parts[1]);
                 });
-        return told;
+        return variables;
     }
 }

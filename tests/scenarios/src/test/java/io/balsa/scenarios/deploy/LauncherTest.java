@@ -19,20 +19,20 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
-/// What starts Balsa in a tarball, a Debian package and an image.
+/// The launcher of the tarball, the Debian package and the image.
 class LauncherTest {
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private Path launcher = Path.of("");
 
     /// @param exitCode the exit code
-    /// @param output both outputs
+    /// @param output standard output and standard error
     private record Result(int exitCode, String output) {}
 
     @BeforeEach
     void install() throws IOException {
-        var home = folder.resolve("an installation");
+        var home = directory.resolve("an installation");
         launcher = Files.createDirectories(home.resolve("bin")).resolve("balsa");
         Files.copy(YamlNode.DEPLOY.resolve("launcher", "balsa"), launcher);
         var manifest = new Manifest();
@@ -44,7 +44,7 @@ class LauncherTest {
 
     @Test
     void startsWithTheJavaInJavaHome() throws Exception {
-        assertStarts(run(JAVA, folder.toString()));
+        assertStarts(run(JAVA, directory.toString()));
     }
 
     @Test
@@ -57,22 +57,22 @@ class LauncherTest {
         var optional = Files.createDirectories(launcher.resolveSibling("../lib/optional"));
         Files.move(optional.resolveSibling("all.jar"), optional.resolve("all.jar"));
 
-        assertStarts(run(JAVA, folder.toString()));
+        assertStarts(run(JAVA, directory.toString()));
     }
 
     @Test
-    void saysWhatToDoWithoutAJavaThatIsNewEnough() throws Exception {
-        var result = run(olderJava(), folder.toString());
+    void explainsWhatToDoIfJavaIsTooOld() throws Exception {
+        var result = run(olderJava(), directory.toString());
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.output()).startsWith("balsa: no Java 25 found. Install a JDK 25");
     }
 
     @Test
-    void tellsTheVersionWithoutJava() throws Exception {
+    void printsTheVersionWithoutJava() throws Exception {
         Files.createFile(launcher.resolveSibling("../lib/balsa-cli-1.2.3-SNAPSHOT.jar"));
 
-        var result = run(olderJava(), folder.toString());
+        var result = run(olderJava(), directory.toString());
 
         assertThat(result).isEqualTo(new Result(0, "balsa 1.2.3-SNAPSHOT\n"));
     }
@@ -83,7 +83,7 @@ class LauncherTest {
     }
 
     private Path olderJava() throws IOException {
-        var java = Files.createDirectories(folder.resolve("java-17"));
+        var java = Files.createDirectories(directory.resolve("java-17"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
         var program = Files.createDirectories(java.resolve("bin")).resolve("java");
         Files.writeString(program, "#!/bin/sh\nexit 17\n");

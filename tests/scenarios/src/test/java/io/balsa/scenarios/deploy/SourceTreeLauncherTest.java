@@ -19,10 +19,10 @@ import java.util.List;
 class SourceTreeLauncherTest {
     private static final Path TREE = Path.of("../..");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private void write(String file, String content) throws IOException {
-        var path = folder.resolve(file);
+        var path = directory.resolve(file);
         Files.createDirectories(path.resolveSibling("."));
         Files.writeString(path, content);
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
@@ -47,15 +47,15 @@ class SourceTreeLauncherTest {
                         "server/cli/src/main/Main.java")) {
             write(source, "");
         }
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.toList()) {
                 Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
             }
         }
         write("target/app/1/bin/balsa", "#!/bin/sh\ncat \"$JAVA_HOME/release\"\n");
-        Files.writeString(folder.resolve("target/app/current"), "1\n\n\n");
+        Files.writeString(directory.resolve("target/app/current"), "1\n\n\n");
 
-        var builder = new ProcessBuilder(folder.resolve("balsa").toString());
+        var builder = new ProcessBuilder(directory.resolve("balsa").toString());
         builder.redirectErrorStream(true).environment().remove("JAVA_HOME");
         builder.environment().put("JAVA25_HOME", System.getProperty("java.home"));
         var process = builder.start();

@@ -24,23 +24,23 @@ class SystemdTest {
     private static final Path UNIT = YamlNode.DEPLOY.resolve("systemd", "balsa.service");
 
     @Test
-    void startsWithOptionsThatThereAre() throws Exception {
+    void usesOnlyExistingOptions() throws Exception {
         var serve = words("ExecStart");
 
         assertThat(serve).startsWith("/opt/balsa/bin/balsa", "serve");
         new CommandLine(new ServeCommand()).parseArgs(rest(serve, 2));
     }
 
-    /// If something fails before the member starts, systemd tries again whatever the exit code.
+    /// If a command before `ExecStart` fails, systemd restarts the unit whatever the exit code.
     @Test
-    void doesNotTryAMistakeInTheConfigurationAgain() throws Exception {
+    void doesNotRestartAfterAConfigurationError() throws Exception {
         assertThat(value("Restart")).isEqualTo("on-failure");
         assertThat(value("RestartPreventExitStatus")).isEqualTo(Integer.toString(ExitCode.USAGE));
         assertThat(Files.readString(UNIT)).doesNotContainPattern("(?m)^Exec(StartPre|Condition)=");
     }
 
     @Test
-    void givesAMemberTheTimeThatItTakesToEnd() throws Exception {
+    void allowsTimeForALeadershipTransfer() throws Exception {
         var member = ConfigReader.read(null, Overrides.none()).config();
 
         assertThat(Duration.ofSeconds(Long.parseLong(value("TimeoutStopSec"))))
@@ -49,9 +49,9 @@ class SystemdTest {
     }
 
     @Test
-    void systemdUnderstandsIt() throws Exception {
+    void passesSystemdAnalyze() throws Exception {
         var tool = Path.of("/usr/bin/systemd-analyze");
-        assumeTrue(Files.isExecutable(tool), "there is no systemd-analyze here");
+        assumeTrue(Files.isExecutable(tool), "systemd-analyze is not installed");
         var process =
                 new ProcessBuilder(List.of(tool.toString(), "verify", UNIT.toString()))
                         .redirectErrorStream(true)

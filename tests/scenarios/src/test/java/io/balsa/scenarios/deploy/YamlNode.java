@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A node in a YAML document, with its path, such as `spec.template.spec`.
-record YamlNode(String place, Object content) {
+record YamlNode(String location, Object content) {
 
-    /// The folder `deploy`.
+    /// The directory `deploy`.
     static final Path DEPLOY = Path.of("../..", "deploy").toAbsolutePath().normalize();
 
     /// All documents of a file.
@@ -49,9 +49,9 @@ record YamlNode(String place, Object content) {
                     default -> null;
                 };
         if (next == null) {
-            throw new AssertionError("there is no %s in %s".formatted(name, place));
+            throw new AssertionError("there is no %s in %s".formatted(name, location));
         }
-        return new YamlNode(place + "." + name, next);
+        return new YamlNode(location + "." + name, next);
     }
 
     boolean has(String name) {
@@ -70,7 +70,7 @@ record YamlNode(String place, Object content) {
         return items;
     }
 
-    /// All texts below this node, by name.
+    /// The children of this node as strings, by name.
     Map<String, String> texts() {
         var texts = new TreeMap<String, String>();
         ((Map<?, ?>) content)

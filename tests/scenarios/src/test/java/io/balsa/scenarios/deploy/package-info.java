@@ -1,5 +1,5 @@
 /// Checks that the files in `deploy` match the members: every variable and option exists, and
-/// ports, folders and probes are right.
+/// ports, directories and probes are right.
 ///
 /// Start with [KubernetesTest]. The scripts `scripts/compose_failover.sh` and
 /// `scripts/k8s_failover.sh` run real containers.

@@ -164,7 +164,7 @@ final class AttackRun {
         requests.forEach(call::sendMessage);
     }
 
-    /// Records that a member allowed what it must refuse.
+    /// Records that a member allowed what it must reject.
     void violation(String what) {
         violations.add(what);
     }

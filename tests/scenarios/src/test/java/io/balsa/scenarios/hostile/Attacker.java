@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The program of the hostile user, which [AttackerProcess] starts and controls.
+/// The main class of the hostile user, which [AttackerProcess] starts and controls.
 ///
 /// Its arguments are the attacks and the client ports, the leader's first. Lines of input start and
 /// stop the attacks in turn, and each is confirmed with [#DONE]. It exits when its input ends.
@@ -39,7 +39,7 @@ final class Attacker {
     static void main(String[] arguments) throws IOException, InterruptedException {
         var attacker =
                 new Attacker(Arrays.stream(arguments).skip(1).map(Integer::valueOf).toList());
-        // Before any guessing, after which logins from this address may be refused.
+        // Before any guessing, after which logins from this address may be rejected.
         List.of(User.HOSTILE, User.READER).forEach(attacker::token);
         System.out.println(DONE);
         var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
@@ -101,8 +101,8 @@ final class Attacker {
         }
     }
 
-    /// The attacker stands for another machine, so it has another address than the honest user
-    /// where the loopback interface has several, as on Linux.
+    /// The attacker simulates another machine, so it has another address than the honest user where
+    /// the loopback interface has several, as on Linux.
     private static InetAddress chooseSource() {
         var other = InetAddress.ofLiteral("127.0.0.2");
         try (var socket = new Socket()) {

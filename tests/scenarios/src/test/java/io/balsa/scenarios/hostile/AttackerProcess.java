@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs [Attacker] in its own JVM, with a low priority: it stands for other machines, so its CPU
+/// Runs [Attacker] in its own JVM, with a low priority: it simulates other machines, so its CPU
 /// time and garbage collections must not show in the latencies of the honest user.
 final class AttackerProcess implements AutoCloseable {
     private final Path output;
@@ -50,7 +50,7 @@ final class AttackerProcess implements AutoCloseable {
                 : List.of("nice");
     }
 
-    /// Waits until the hostile users have logged in, or the last command has been carried out.
+    /// Waits until the hostile users have logged in, or the last command has completed.
     void awaitReady() throws Exception {
         Polling.untilTrue(
                 "the attacker is ready",

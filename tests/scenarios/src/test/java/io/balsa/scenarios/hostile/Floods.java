@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Attacks that try to take CPU time, memory or slots from other users. A member may serve or
-/// refuse them: only the honest user decides whether they succeeded.
+/// reject them: only the honest user decides whether they succeeded.
 final class Floods {
     private static final int SILENT_CONNECTIONS = 5;
     private static final int SILENT_STREAMS_PER_CONNECTION = 4_096;

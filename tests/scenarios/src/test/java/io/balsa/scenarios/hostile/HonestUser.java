@@ -169,7 +169,7 @@ final class HonestUser implements AutoCloseable {
         }
     }
 
-    /// Sends a write again at another member, as a client does whose response was lost.
+    /// Retries a write on another member, as a client does after a lost response.
     private void putAndRetry(int number) throws InterruptedException {
         var key = Dataset.HONEST_PREFIX + "once/" + number;
         var once = Rpc.newSession();

@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
 final class HostilePeer {
     private static final byte[] PREFACE = "BALSA/1\n".getBytes(US_ASCII);
     private static final Pattern CLUSTER = Pattern.compile("of cluster ([0-9a-f]{16})");
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private static final int VARINT = 0;
     private static final int FIXED64 = 1;
@@ -59,7 +59,7 @@ final class HostilePeer {
 
     private String send(byte[]... frames) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             var out = socket.getOutputStream();
             out.write(PREFACE);
             for (var frame : frames) {

@@ -31,7 +31,7 @@ final class Intrusions {
     private static final int GUESSES_PER_RIGHT_ONE = 500;
 
     /// A member that limits guesses still checks about one in a hundred, and that may be the right
-    /// one. So many right ones in a row are not chance: they have bypassed the limit.
+    /// one. This many accepted in a row are not chance: they have bypassed the limit.
     private static final int ACCEPTED_IN_A_ROW = 3;
 
     private static final String HMAC = "HmacSHA256";
@@ -75,7 +75,7 @@ final class Intrusions {
                 });
     }
 
-    /// Reads with forged and malformed tokens. They must be refused, and not by an exception.
+    /// Reads with forged and malformed tokens. They must be rejected, and not by an exception.
     static void forgedTokens(AttackRun run) {
         var channels = run.connectToAll("");
         var range = Dataset.range(Dataset.STATE_PREFIX + 0).toByteArray();

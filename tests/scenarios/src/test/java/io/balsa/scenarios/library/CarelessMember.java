@@ -28,7 +28,7 @@ import java.util.zip.CRC32C;
 /// result. [CarelessApplicationTest] runs three of them.
 final class CarelessMember {
     private static final int COMMAND_BYTES = 8;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final RaftNode<Long> node;
     private final Commands commands;
@@ -39,7 +39,7 @@ final class CarelessMember {
     }
 
     /// Runs the member. The arguments are its id, all members as `1=host:port,2=host:port`, its
-    /// folder, and the shortest election timeout in milliseconds.
+    /// directory, and the shortest election timeout in milliseconds.
     public static void main(String[] arguments) throws IOException {
         var commands = new Commands();
         var member =
@@ -49,13 +49,13 @@ final class CarelessMember {
                         .dataDirectory(Path.of(arguments[2]))
                         .timing(timing(Long.parseLong(arguments[3])))
                         .start();
-        var program = new CarelessMember(member.node(), commands);
+        var application = new CarelessMember(member.node(), commands);
         long end;
         try (member;
                 var input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             var line = input.readLine();
             while (line != null && !line.equals("end")) {
-                System.out.println(line + ": " + program.answer(line.split(" ")));
+                System.out.println(line + ": " + application.execute(line.split(" ")));
                 line = input.readLine();
             }
             end = System.nanoTime();
@@ -73,48 +73,48 @@ final class CarelessMember {
         return (System.nanoTime() - nanos) / 1_000_000;
     }
 
-    private String answer(String[] words) {
-        var begun = System.nanoTime();
+    private String execute(String[] words) {
+        var start = System.nanoTime();
         try {
             return switch (words[0]) {
                 case "reuse" -> reuse(Integer.parseInt(words[1]));
                 case "flood" -> flood(Integer.parseInt(words[1]));
                 case "propose" -> {
-                    node.await().recovered(PATIENCE).join();
+                    node.await().recovered(TIMEOUT).join();
                     yield "applied as " + node.propose(UTF_8.encode("x")).join().id();
                 }
                 case "throw" -> "applied as " + node.propose(UTF_8.encode("throw")).join().id();
                 case "wait" -> node.read(Consistency.LOCAL, this::waitOnTheApplyThread).join();
-                case "snapshot" -> snapshotWithoutEnd();
+                case "snapshot" -> startEndlessSnapshot();
                 default -> node.read(Consistency.LINEARIZABLE, commands::summary).join();
             };
         } catch (CompletionException failure) {
             return "failed after %d s: %s"
-                    .formatted(millisSince(begun) / 1_000, failure.getCause());
+                    .formatted(millisSince(start) / 1_000, failure.getCause());
         }
     }
 
     /// Uses one buffer for all commands, fills it again for each, and reads in between.
     private String reuse(int count) {
         var buffer = ByteBuffer.allocate(COMMAND_BYTES);
-        var answers = new ArrayList<CompletableFuture<?>>();
+        var results = new ArrayList<CompletableFuture<?>>();
         for (var number = 0; number < count; number++) {
             buffer.clear().putLong(number).flip();
-            answers.add(node.propose(buffer));
+            results.add(node.propose(buffer));
             buffer.getLong();
         }
-        answers.forEach(CompletableFuture::join);
+        results.forEach(CompletableFuture::join);
         return "all applied";
     }
 
     /// Proposes many commands as fast as a loop can.
     private String flood(int count) {
         var term = node.state().term();
-        var answers = new ArrayList<CompletableFuture<Applied<Long>>>();
+        var results = new ArrayList<CompletableFuture<Applied<Long>>>();
         for (var number = 0; number < count; number++) {
-            answers.add(node.propose(ByteBuffer.allocate(COMMAND_BYTES).putLong(number).flip()));
+            results.add(node.propose(ByteBuffer.allocate(COMMAND_BYTES).putLong(number).flip()));
         }
-        var failed = answers.stream().filter(answer -> answer.handle((_, e) -> e).join() != null);
+        var failed = results.stream().filter(result -> result.handle((_, e) -> e).join() != null);
         return "%d failed, %d terms later".formatted(failed.count(), node.state().term() - term);
     }
 
@@ -122,13 +122,13 @@ final class CarelessMember {
         return "applied as " + node.propose(UTF_8.encode("x")).join().id();
     }
 
-    private String snapshotWithoutEnd() {
+    private String startEndlessSnapshot() {
         var _ = node.trigger().snapshot();
         commands.awaitSnapshot();
         return "is being written";
     }
 
-    /// Remembers the number of commands, and a checksum over all of them in order.
+    /// Tracks the number of commands, and a checksum over all of them in order.
     private static final class Commands implements StateMachine<Long> {
         private final CRC32C sum = new CRC32C();
         private final CompletableFuture<Boolean> isWriting = new CompletableFuture<>();
@@ -138,7 +138,7 @@ final class CarelessMember {
         @Override
         public Long apply(EntryId id, ByteBuffer command) {
             if (command.equals(UTF_8.encode("throw"))) {
-                throw new IllegalArgumentException("a command that nobody thought of");
+                throw new IllegalArgumentException("unexpected command");
             }
             count++;
             empty += command.hasRemaining() ? 0 : 1;
@@ -167,7 +167,7 @@ final class CarelessMember {
 
         @Override
         public void restore(InputStream in) {
-            throw new IllegalStateException("there is no snapshot that was ever finished");
+            throw new IllegalStateException("no snapshot was ever completed");
         }
     }
 }

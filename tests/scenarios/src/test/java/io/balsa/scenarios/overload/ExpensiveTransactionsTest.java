@@ -105,7 +105,7 @@ class ExpensiveTransactionsTest {
 
     private void commit(int member, TxnRequest.Builder txn) {
         KVGrpc.newBlockingStub(cluster.connect(cluster.member(member)))
-                .withDeadlineAfter(Polling.PATIENCE.toSeconds(), SECONDS)
+                .withDeadlineAfter(Polling.TIMEOUT.toSeconds(), SECONDS)
                 .txn(txn.build());
     }
 
