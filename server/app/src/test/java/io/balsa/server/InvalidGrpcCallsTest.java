@@ -50,7 +50,7 @@ class InvalidGrpcCallsTest {
                                     CallOptions.DEFAULT,
                                     new byte[] {(byte) 0xff}))
                     .hasMessageContaining(
-                            "INVALID_ARGUMENT: this is no message of etcdserverpb.KV/");
+                            "INVALID_ARGUMENT: malformed request for etcdserverpb.KV/");
         }
     }
 

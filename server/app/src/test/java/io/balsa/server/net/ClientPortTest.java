@@ -114,7 +114,7 @@ class ClientPortTest {
                         rejected ->
                                 assertThat(rejected.getStatus().getCode())
                                         .isEqualTo(Status.Code.INVALID_ARGUMENT))
-                .hasMessageContaining("request is too large: a message may have 1000 bytes")
+                .hasMessageContaining("request is too large: the limit is 1000 bytes")
                 .hasMessageContaining("limits.request_bytes_max");
     }
 

@@ -114,7 +114,7 @@ class GatewayFailuresTest {
 
         @Override
         public byte[] parse(InputStream message) {
-            throw new UnsupportedOperationException("an answer is not read here");
+            throw new UnsupportedOperationException("responses cannot be parsed here");
         }
     }
 

@@ -131,7 +131,7 @@ class HttpEdgesTest {
 
         var reply = fixture.exchange(port, "GET / HTTP/1.1\r\n" + "X:\r\n".repeat(100) + CLOSE);
 
-        assertThat(reply).startsWith("HTTP/1.1 431 ").contains("100 at most");
+        assertThat(reply).startsWith("HTTP/1.1 431 ").contains("at most 100");
     }
 
     @Test

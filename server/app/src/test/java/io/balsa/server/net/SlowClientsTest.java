@@ -61,7 +61,7 @@ class SlowClientsTest {
             var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
             assertThat(reply)
                     .startsWith("HTTP/1.1 408 ")
-                    .contains("did not come within limits.request_timeout_ms");
+                    .contains("did not arrive completely within limits.request_timeout_ms");
         }
     }
 
@@ -85,7 +85,7 @@ class SlowClientsTest {
 
         assertThat(status.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
         assertThat(status.getDescription())
-                .contains("did not come within limits.request_timeout_ms");
+                .contains("did not arrive completely within limits.request_timeout_ms");
         assertThat(EchoService.say(channel, "all")).isEqualTo("all");
     }
 

@@ -122,7 +122,7 @@ class TlsPortTest {
 
         assertThat(fixture.exchange(port, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 400 ")
-                .contains("this port speaks TLS only: use https://");
+                .contains("this port requires TLS: use https://");
     }
 
     @Test
@@ -134,7 +134,7 @@ class TlsPortTest {
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
             // Without TLS `close_notify`, reading to the end would fail.
             var reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            assertThat(reply).startsWith("HTTP/1.1 400 ").contains("broken percent-encoding");
+            assertThat(reply).startsWith("HTTP/1.1 400 ").contains("invalid percent-encoding");
         }
     }
 

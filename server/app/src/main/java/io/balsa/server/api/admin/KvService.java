@@ -53,7 +53,7 @@ public record KvService(StoreRequests requests, V1Errors errors) {
 
     private static void rejectIdempotencyKey(ExecuteRequest request) {
         if (request.hasIdempotencyKey()) {
-            throw new IllegalArgumentException("a read has no place in a session: leave once out");
+            throw new IllegalArgumentException("a read cannot have an idempotency key");
         }
     }
 }

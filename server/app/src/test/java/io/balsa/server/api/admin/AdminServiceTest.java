@@ -164,7 +164,7 @@ class AdminServiceTest {
                         failure(() -> admin.addLearner(AddLearnerRequest.getDefaultInstance()))
                                 .getStatus()
                                 .getDescription())
-                .isEqualTo("a member id is greater than 0, not 0");
+                .isEqualTo("a member id must be greater than 0, not 0");
         assertThat(
                         failure(() -> admin.remove(RemoveRequest.getDefaultInstance()))
                                 .getStatus()

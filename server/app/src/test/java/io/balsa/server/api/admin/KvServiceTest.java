@@ -107,7 +107,7 @@ class KvServiceTest {
         rejects(
                 server,
                 get("a", Consistency.CONSISTENCY_LOCAL).toBuilder().setIdempotencyKey(once).build(),
-                "a read has no place in a session");
+                "a read cannot have an idempotency key");
     }
 
     /// The first write went to a leader without a quorum, so its result is unknown.

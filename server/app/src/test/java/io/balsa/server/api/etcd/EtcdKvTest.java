@@ -302,7 +302,7 @@ class EtcdKvTest {
                 "INVALID_ARGUMENT: etcdserver: key not found",
                 () -> kv.put(put("new", "1").setIgnoreLease(true).build()));
         rejects(
-                "UNIMPLEMENTED: balsa: RangeStream neither sorts nor filters",
+                "UNIMPLEMENTED: balsa: RangeStream does not support sorting or filters",
                 () -> kv.rangeStream(range("a").setSortOrder(SortOrder.DESCEND).build()).next(),
                 () -> kv.rangeStream(range("a").setMinModRevision(2).build()).next());
     }

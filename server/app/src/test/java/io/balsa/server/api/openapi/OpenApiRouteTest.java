@@ -44,7 +44,7 @@ class OpenApiRouteTest {
 
     /// The response to an unknown path lists all routes.
     private static SortedSet<String> served(String notFound) {
-        var list = notFound.substring(notFound.indexOf("there is ") + 9, notFound.indexOf("\"}"));
+        var list = notFound.substring(notFound.indexOf("routes: ") + 8, notFound.indexOf("\"}"));
         return new TreeSet<>(Arrays.asList(list.split(", ")));
     }
 }

@@ -142,7 +142,7 @@ class KeyValueRoutesTest {
         var broken = "{\"key\":\"\u00ff\"}".getBytes(ISO_8859_1);
 
         assertThat(send("POST", "/kv/read", broken))
-                .isEqualTo("400 {\"Err\":\"malformed JSON: byte 9 is no UTF-8\"}");
+                .isEqualTo("400 {\"Err\":\"malformed JSON: invalid UTF-8 at byte 9\"}");
     }
 
     @Test
@@ -177,17 +177,17 @@ class KeyValueRoutesTest {
     @Test
     void rejectsFieldsThatAreMissingOrWrong() throws Exception {
         assertThat(write("{'value':'1','serial':1}"))
-                .isEqualTo("400 {\"Err\":\"the field \\\"key\\\" is missing: text\"}");
+                .isEqualTo("400 {\"Err\":\"the field \\\"key\\\" is missing: expected text\"}");
         assertThat(write("{'key':1,'value':'1','serial':1}"))
                 .isEqualTo("400 {\"Err\":\"the field \\\"key\\\" must be text\"}");
         assertThat(write("{'key':'k','value':'1','serial':1.5}"))
-                .isEqualTo("400 {\"Err\":\"the field \\\"serial\\\" must be a whole number\"}");
+                .isEqualTo("400 {\"Err\":\"the field \\\"serial\\\" must be an integer\"}");
         assertThat(write("{'key':'k','value':'1','serial':1,'ttl':5}"))
-                .startsWith("400 {\"Err\":\"unknown field \\\"ttl\\\"; known are ");
+                .startsWith("400 {\"Err\":\"unknown field \\\"ttl\\\"; expected one of ");
         assertThat(write("{'key':'k','value':'1','serial':-1,'session':'s'}"))
                 .startsWith("400 {\"Err\":\"session must have");
         assertThat(send("GET", "/kv/k?consistency=strong", ""))
-                .isEqualTo("400 {\"error\":\"consistency is linearizable or local\"}");
+                .isEqualTo("400 {\"error\":\"consistency must be linearizable or local\"}");
     }
 
     @Test

@@ -122,7 +122,7 @@ final class Probe implements AutoCloseable {
     /// All that are registered. The response for an unknown path lists the routes.
     List<String> endpoints() {
         var notFound = send("GET", "/nothing", "", "").join().body();
-        var routes = notFound.substring(notFound.indexOf("there is ") + 9, notFound.indexOf("\"}"));
+        var routes = notFound.substring(notFound.indexOf("routes: ") + 8, notFound.indexOf("\"}"));
         return Stream.concat(methods.keySet().stream(), Arrays.stream(routes.split(", "))).toList();
     }
 

@@ -42,8 +42,7 @@ class NonBlockingAppenderTest {
                 .contains("waits 9")
                 .doesNotContain("waits 10")
                 .endsWith(
-                        "5 log lines are missing here, because the output was not read fast enough",
-                        "last");
+                        "dropped 5 log lines, because the output was not read fast enough", "last");
     }
 
     private void start() {

@@ -83,7 +83,7 @@ class SpanSenderTest {
                 .containsExactly(
                         "the trace collector at %s cannot be reached: spans are dropped"
                                 .formatted(endpoint),
-                        "the trace collector at %s takes spans again".formatted(endpoint));
+                        "the trace collector at %s accepts spans again".formatted(endpoint));
         assertThat(libraryRecords.warnings).isEmpty();
     }
 

@@ -99,10 +99,10 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/write", "{")).startsWith("400 malformed JSON at line 1");
         assertThat(http.post(server, "/read", "foo")).startsWith("400 malformed JSON");
         assertThat(http.post(server, "/read", "{}")).startsWith("400 the body is the key");
-        assertThat(http.post(server, "/init", "'h:1'")).startsWith("400 the first members are");
+        assertThat(http.post(server, "/init", "'h:1'")).startsWith("400 the initial members must");
         assertThat(http.post(server, "/add-learner", "[2]")).startsWith("400 a learner is written");
         assertThat(http.post(server, "/change-membership", "['1']"))
-                .startsWith("400 a member id is a whole number greater than 0, not \"1\"");
+                .startsWith("400 a member id must be a positive integer, not \"1\"");
     }
 
     @Test
@@ -112,13 +112,15 @@ class OpenraftRoutesTest {
                         "200 {\"Err\":{\"TooLarge\":{\"message\":\"request is too large: a key has"
                                 + " 101 bytes, limits.key_bytes_max is 100\","
                                 + "\"may_have_happened\":false}}}");
-        assertThat(http.post(server, "/init", "[]")).startsWith("200 {\"Err\":{\"AlreadyFounded\"");
+        assertThat(http.post(server, "/init", "[]"))
+                .startsWith("200 {\"Err\":{\"AlreadyBootstrapped\"");
         assertThat(http.post(server, "/change-membership", "[1,9]"))
                 .startsWith(
                         "200 {\"Err\":{\"UnknownMember\":{\"message\":\""
                                 + "the cluster has no member 9");
         assertThat(http.post(server, "/change-membership", "[]"))
-                .startsWith("200 {\"Err\":{\"Refused\":{\"message\":\"no voter would be left");
+                .startsWith(
+                        "200 {\"Err\":{\"ChangeRejected\":{\"message\":\"no voter would be left");
     }
 
     /// It could never be removed from the log.
