@@ -19,7 +19,8 @@ class DocumentsTest {
     private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
     private static final Pattern NAMED_TEST =
             Pattern.compile("`(\\w+(?:Test|Contract))?(?:#(\\w+))?`");
-    private static final Pattern OUTLINE = Pattern.compile("(?m)^( {4}.*|#+ |- |\\| )");
+    private static final Pattern OUTLINE =
+            Pattern.compile("(?ms)^(```.*?^```|<!--.*?-->|#+ |- |\\| )");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
     @Test

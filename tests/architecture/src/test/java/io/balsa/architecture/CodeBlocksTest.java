@@ -1,0 +1,156 @@
+package io.balsa.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Checks that every code block in README.md and `docs` is tested, or says why it cannot be.
+/// docs/README.md describes the markers. `DocumentedCommandsTest` runs the commands.
+class CodeBlocksTest {
+    private static final Pattern FENCED =
+            Pattern.compile("(?ms)^(?: *<!-- (?!setup: )([^\n]*) -->\n)? *```(\\w*)\n(.*?)^ *```$");
+
+    /// After a blank line, four spaces start a code block, except inside a list item.
+    private static final Pattern INDENTED = Pattern.compile("\n\n {4} *[^ \n][^\n]*");
+
+    private static final Pattern LIST_ITEM = Pattern.compile("(?s)(.*\n)?(-|\\d+\\.) .*");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)^ *(\\$ |\\./balsa |balsa |curl |mvn |etcdctl |scripts/)");
+    private static final Pattern ARTIFACT =
+            Pattern.compile(
+                    "<groupId>io.balsa</groupId>\\s*(<artifactId>.*</artifactId>)\\s*"
+                            + "(<version>.*</version>)?");
+
+    /// The languages that are checked without a marker, here or by running them.
+    private static final Set<String> CHECKED = Set.of("sh", "console", "toml", "java", "xml");
+
+    /// @param marker the comment above the block, or an empty string
+    private record Block(Path page, String marker, String language, String content) {
+        @Override
+        public String toString() {
+            return SourceTree.name(page) + ": " + content.lines().findFirst().orElse("");
+        }
+    }
+
+    private final List<Block> blocks =
+            pages().stream()
+                    .flatMap(page ->
+                            FENCED.matcher(SourceTree.read(page))
+                                    .results()
+                                    .map(match -> block(page, match)))
+                    .toList();
+
+    @Test
+    void everyBlockIsFenced() {
+        var indented = new ArrayList<String>();
+        for (var page : pages()) {
+            var prose = FENCED.matcher(SourceTree.read(page)).replaceAll("");
+            INDENTED.matcher(prose.replaceAll("(?m)^ *<!--.*-->$", ""))
+                    .results()
+                    .filter(line -> !isInList(line, prose))
+                    .forEach(line -> indented.add(SourceTree.name(page) + line.group()));
+        }
+
+        assertThat(indented).isEmpty();
+    }
+
+    /// Whether the line continues a list item: the last line without indentation starts one.
+    private static boolean isInList(MatchResult line, String prose) {
+        var before = prose.substring(0, prose.indexOf(line.group().strip())).lines().toList();
+        return !line.group().startsWith("\n\n" + " ".repeat(6))
+                && before.reversed().stream()
+                        .filter(earlier -> !earlier.isEmpty() && !earlier.startsWith(" "))
+                        .limit(1)
+                        .anyMatch(LIST_ITEM.asMatchPredicate());
+    }
+
+    @Test
+    void everyBlockIsTestedOrSaysWhyNot() {
+        assertThat(blocks).isNotEmpty().filteredOn(block -> !isAccountedFor(block)).isEmpty();
+    }
+
+    private static boolean isAccountedFor(Block block) {
+        var parts = block.marker.split(": ", 2);
+        return switch (parts[0]) {
+            case "" ->
+                    CHECKED.contains(block.language)
+                            || (block.language.equals("text")
+                                    && !COMMAND.matcher(block.content).find());
+            case "background" -> block.language.matches("sh|console");
+            case "file", "not-runnable" -> parts.length == 2 && !block.language.isEmpty();
+            case "tested-by" -> parts.length == 2 && readsPage(parts[1], block.page);
+            default -> false;
+        };
+    }
+
+    private static boolean readsPage(String test, Path page) {
+        return SourceTree.withExtension("java").stream()
+                .filter(file -> file.endsWith(test + ".java"))
+                .anyMatch(file -> SourceTree.read(file).contains(page.getFileName() + "\""));
+    }
+
+    /// If this fails, quote a source file, or add the code to `Snippets` in `tests/scenarios`.
+    @Test
+    void javaBlocksAreTakenFromCompiledSources() {
+        var sources =
+                SourceTree.withExtension("java").stream()
+                        .map(file -> tokens(SourceTree.read(file)))
+                        .toList();
+
+        assertThat(unmarked("java"))
+                .filteredOn(block -> {
+                    var code = tokens(block.content);
+                    return sources.stream().noneMatch(source -> source.contains(code));
+                })
+                .isEmpty();
+    }
+
+    /// Java code without imports, comments and white space.
+    private static String tokens(String java) {
+        return java.replaceAll("(?m)^import .*|(^|\\s)//.*", "").replaceAll("\\s+", "");
+    }
+
+    @Test
+    void mavenBlocksNameExistingArtifactsAndTheCurrentVersion() {
+        var poms =
+                SourceTree.modules().stream()
+                        .map(module ->
+                                SourceTree.read(SourceTree.ROOT.resolve(module + "/pom.xml")))
+                        .toList();
+        for (var block : unmarked("xml")) {
+            var artifacts = ARTIFACT.matcher(block.content).results().toList();
+            assertThat(artifacts).as("%s", block).isNotEmpty();
+            for (var artifact : artifacts) {
+                var id = "\n  " + artifact.group(1);
+                var version = artifact.group(2) == null ? "" : artifact.group(2);
+                assertThat(poms.stream().anyMatch(pom -> pom.contains(id) && pom.contains(version)))
+                        .as("%s: %s", block, artifact.group())
+                        .isTrue();
+            }
+        }
+    }
+
+    private List<Block> unmarked(String language) {
+        return blocks.stream()
+                .filter(block -> block.marker.isEmpty() && block.language.equals(language))
+                .toList();
+    }
+
+    private static Block block(Path page, MatchResult match) {
+        var marker = match.group(1) == null ? "" : match.group(1);
+        return new Block(page, marker, match.group(2), match.group(3));
+    }
+
+    private static List<Path> pages() {
+        return SourceTree.withExtension("md").stream()
+                .filter(page -> SourceTree.name(page).matches("README\\.md|docs/.*"))
+                .toList();
+    }
+}
