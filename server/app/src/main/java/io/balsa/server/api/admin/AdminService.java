@@ -40,7 +40,7 @@ public final class AdminService implements AutoCloseable {
     /// Each watcher costs a message for every change. The limit applies per budget owner.
     private static final int WATCHERS_MAX = 64;
 
-    private final ClusterAdmin group;
+    private final ClusterAdmin admin;
     private final MembershipRequests changes;
     private final StoreRequests requests;
     private final Readiness readiness;
@@ -58,7 +58,7 @@ public final class AdminService implements AutoCloseable {
             Readiness readiness,
             V1Errors errors,
             String peerAddress) {
-        this.group = changes.admin();
+        this.admin = changes.admin();
         this.changes = changes;
         this.requests = requests;
         this.readiness = readiness;
@@ -93,7 +93,7 @@ public final class AdminService implements AutoCloseable {
     }
 
     private MemberStatus status() {
-        return responses.of(group.state(), readiness.isReady());
+        return responses.of(admin.state(), readiness.isReady());
     }
 
     private Request<StatusWatcher> watch(ServerStream<MemberStatus> client) {
@@ -103,7 +103,7 @@ public final class AdminService implements AutoCloseable {
             }
             var watcher = new StatusWatcher(client, watchers::remove);
             watchers.put(watcher, call.owner());
-            watcher.follow(group, this::status);
+            watcher.follow(admin, this::status);
             return completedFuture(watcher);
         });
     }
@@ -120,7 +120,7 @@ public final class AdminService implements AutoCloseable {
     }
 
     private SortedMap<MemberId, String> first(List<io.balsa.wire.v1.MemberAddress> members) {
-        var self = group.state().member();
+        var self = admin.state().member();
         var first = new TreeMap<>(AdminRequests.addresses(members));
         if (first.isEmpty() || first.getOrDefault(self, " ").isEmpty()) {
             first.put(self, peerAddress);
@@ -143,7 +143,7 @@ public final class AdminService implements AutoCloseable {
 
     private MembershipResponse membership(MembershipEntry entry) {
         return MembershipResponse.newBuilder()
-                .setMembership(responses.membership(entry, group.state()))
+                .setMembership(responses.membership(entry, admin.state()))
                 .build();
     }
 
@@ -158,7 +158,7 @@ public final class AdminService implements AutoCloseable {
     }
 
     private Request<SnapshotResponse> snapshot() {
-        return Request.of(_ -> group.snapshot())
+        return Request.of(_ -> admin.snapshot())
                 .map(entry ->
                         SnapshotResponse.newBuilder()
                                 .setSnapshot(AdminResponses.entry(entry))

@@ -28,11 +28,11 @@ final class StatusWatcher {
         this.onEnd = onEnd;
     }
 
-    void follow(ClusterAdmin group, Supplier<MemberStatus> latest) {
+    void follow(ClusterAdmin admin, Supplier<MemberStatus> latest) {
         client.onCancel(this::end);
         client.onReady(() -> catchUp(latest));
         show(latest);
-        var begun = group.watch(_ -> show(latest));
+        var begun = admin.watch(_ -> show(latest));
         synchronized (this) {
             subscription = begun;
             if (isDone) {
