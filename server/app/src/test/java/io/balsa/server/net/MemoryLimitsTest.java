@@ -384,7 +384,7 @@ class MemoryLimitsTest {
 
             assertThat(EchoService.say(channel, "small")).isEqualTo("small");
             var rejected = 40 - Math.clamp(109 - 32L * client, 0, 32);
-            await("too many were refused", () -> done(calls) >= rejected);
+            await("too many were rejected", () -> done(calls) >= rejected);
             assertThat(done(calls)).isEqualTo(rejected);
         }
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
@@ -475,7 +475,7 @@ class MemoryLimitsTest {
         var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         var request = head(MIB).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
         while (!fixture.exchange(port, request + "x".repeat(MIB)).startsWith("HTTP/1.1 200 ")) {
-            assertThat(System.nanoTime()).as("room again").isLessThan(deadline);
+            assertThat(System.nanoTime()).as("capacity is available again").isLessThan(deadline);
         }
     }
 

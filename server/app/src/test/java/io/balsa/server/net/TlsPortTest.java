@@ -75,7 +75,7 @@ class TlsPortTest {
         assertThat(EchoService.say(grpc(port, anonymous), "hello")).isEqualTo("hello");
         assertThat(get(port, anonymous, HttpClient.Version.HTTP_1_1)).isEqualTo("/healthz false");
         assertThat(get(port, anonymous, HttpClient.Version.HTTP_2))
-                .as("whoever offers both HTTP/2 and HTTP/1.1 is served")
+                .as("a client that offers both HTTP/2 and HTTP/1.1 is served")
                 .isEqualTo("/healthz false");
     }
 

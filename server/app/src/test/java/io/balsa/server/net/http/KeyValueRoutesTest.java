@@ -213,7 +213,8 @@ class KeyValueRoutesTest {
     @Test
     void listsTheRoutesForAnUnknownPath() throws Exception {
         assertThat(send("GET", "/nothing", ""))
-                .startsWith("404 {\"error\":\"nothing at /nothing; there is GET /health, ")
+                .startsWith(
+                        "404 {\"error\":\"no route for /nothing; available routes: GET /health, ")
                 .contains("DELETE /kv/{key}");
     }
 

@@ -40,7 +40,7 @@ class WebOriginsTest {
         assertThat(requested.headers().firstValue("access-control-allow-headers"))
                 .hasValueSatisfying(headers -> assertThat(headers).contains("content-type"));
         assertThat(http.postJson(server, "/v3/kv/range", "{'key':'YQ=='}").at("/kvs/0/version"))
-                .as("the refused page has written nothing")
+                .as("the rejected page has written nothing")
                 .hasToString("\"2\"");
     }
 
