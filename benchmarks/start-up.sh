@@ -75,7 +75,7 @@ measure() {
   wait "$member" || true
   member=
   local stands leads up
-  stands=$(logged ' stands for ') leads=$(logged ' leads ') up=$(logged ' is up: ')
+  stands=$(logged ' started an election ') leads=$(logged ' became leader ') up=$(logged ' is up: ')
   echo "$(((stands - start) / 1000)) $(((leads - stands) / 1000)) $(((up - leads) / 1000))" \
     "$(((end - up) / 1000)) $(((end - start) / 1000)) $cpu"
 }

@@ -60,7 +60,8 @@ class SecuredTest {
                         CallFailure.class,
                         failure ->
                                 assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE))
-                .hasStackTraceContaining("it wants to see a certificate, and none was shown");
+                .hasStackTraceContaining(
+                        "it requires a client certificate, and none was presented");
         var hurried = anonymous.withTimeout(Duration.ofSeconds(1));
         assertThatThrownBy(() -> cluster.client(hurried).keys().put("a", "2"))
                 .isInstanceOfSatisfying(

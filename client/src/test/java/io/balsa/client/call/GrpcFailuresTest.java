@@ -42,7 +42,7 @@ class GrpcFailuresTest {
 
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
         assertThat(failure.mayHaveHappened()).isFalse();
-        assertThat(failure).hasMessageContaining("it wants to see a certificate");
+        assertThat(failure).hasMessageContaining("it requires a client certificate");
     }
 
     @Test

@@ -130,7 +130,7 @@ record LoadedCredentials(
         } else if (text.matches("(?s).*-----BEGIN (RSA|EC|DSA) PRIVATE KEY-----.*")) {
             throw new TlsException(
                     Part.KEY,
-                    ("%s is in the traditional OpenSSL format, but PKCS #8 is" + " required%s")
+                    "%s is in the traditional OpenSSL format, but PKCS #8 is required%s"
                             .formatted(file, remedy),
                     null);
         } else if (!text.contains("-----BEGIN PRIVATE KEY-----")) {

@@ -62,7 +62,7 @@ public final class TlsFailures {
             return "its certificate is not signed by a trusted CA";
         } else if (message.contains("No subject alternative")
                 || message.contains("No name matching")) {
-            return ("its certificate is not valid for the address that was dialled" + " (%s)")
+            return "its certificate is not valid for the address that was dialled (%s)"
                     .formatted(message);
         }
         var alert = ALERT.matcher(message);

@@ -45,7 +45,7 @@ class CredentialsTest {
     void namesTheFileThatIsMissing() throws Exception {
         Files.delete(folder.resolve("member-key.pem"));
 
-        expect(Part.KEY, "member-key.pem does not exist: make it, or name another");
+        expect(Part.KEY, "member-key.pem does not exist: create it, or correct the path");
     }
 
     @Test
@@ -60,7 +60,7 @@ class CredentialsTest {
     void saysHowACertificateBegins() throws Exception {
         Files.writeString(folder.resolve("member.pem"), "hello");
 
-        expect(Part.CERTIFICATE, "member.pem holds no certificate in PEM form");
+        expect(Part.CERTIFICATE, "member.pem contains no PEM certificate");
         Files.writeString(folder.resolve("member.pem"), "");
         expect(Part.CERTIFICATE, "-----BEGIN CERTIFICATE-----");
     }
@@ -69,7 +69,7 @@ class CredentialsTest {
     void saysHowAKeyBegins() throws Exception {
         var key = folder.resolve("member-key.pem");
         Files.writeString(key, "hello");
-        expect(Part.KEY, "member-key.pem holds no private key in PEM form");
+        expect(Part.KEY, "member-key.pem contains no PEM private key");
 
         Files.writeString(
                 key, "-----BEGIN EC PRIVATE KEY-----\nMHc=\n-----END EC PRIVATE KEY-----");
@@ -79,14 +79,14 @@ class CredentialsTest {
         expect(Part.KEY, "is encrypted");
 
         Files.writeString(key, "-----BEGIN PRIVATE KEY-----\nMHc=\n-----END PRIVATE KEY-----");
-        expect(Part.KEY, "it is damaged");
+        expect(Part.KEY, "is corrupt");
     }
 
     @Test
     void refusesAKeyOfAnotherCertificate() throws Exception {
         Files.writeString(folder.resolve("member-key.pem"), authority.issue("other").key());
 
-        expect(Part.KEY, "member-key.pem is not that of the certificate in");
+        expect(Part.KEY, "member-key.pem does not match the certificate in");
     }
 
     @Test

@@ -42,13 +42,13 @@ class ExpiryWarningsTest {
                     .satisfiesExactly(
                             first ->
                                     assertThat(first)
-                                            .contains("CN=member", member, "shown by a test")
-                                            .contains("in 28 days: put a new one in its place"),
+                                            .contains("CN=member", member, "presented by a test")
+                                            .contains("in 28 days: renew it"),
                             second -> assertThat(second).contains("in 5 days"),
                             third -> assertThat(third).contains("in 23 hours"),
                             last ->
                                     assertThat(last)
-                                            .contains("expired at", "others refuse it until"));
+                                            .contains("expired at", "it is rejected until"));
         }
     }
 
@@ -88,8 +88,8 @@ class ExpiryWarningsTest {
                             before ->
                                     assertThat(before)
                                             .contains("CN=authority", trusted, "in 3 hours")
-                                            .contains("put a new one beside it"),
-                            after -> assertThat(after).contains("others may refuse all"));
+                                            .contains("add a new CA to the file"),
+                            after -> assertThat(after).contains("may be rejected"));
         }
     }
 

@@ -42,8 +42,8 @@ class HandshakeTest {
         assertThat(meet(of("one", ours, ours), of("two", null, ours)))
                 .isEqualTo(
                         new Verdict(
-                                "it shows no certificate",
-                                "it wants to see a certificate, and none was shown"));
+                                "it presented no certificate",
+                                "it requires a client certificate, and none was presented"));
     }
 
     @Test
@@ -51,11 +51,10 @@ class HandshakeTest {
         assertThat(meet(of("one", ours, ours), of("two", theirs, ours)))
                 .isEqualTo(
                         new Verdict(
-                                "none of the trusted authorities has signed its certificate",
-                                "it does not accept the certificate shown to it"
-                                        + " (certificate_unknown)"));
+                                "its certificate is not signed by a trusted CA",
+                                "it rejected the presented certificate (certificate_unknown)"));
         assertThat(meet(of("one", theirs, ours), of("two", ours, ours)).dialling)
-                .isEqualTo("none of the trusted authorities has signed its certificate");
+                .isEqualTo("its certificate is not signed by a trusted CA");
     }
 
     private TlsFiles of(String name, @Nullable TestAuthority signer, TestAuthority believed)

@@ -40,7 +40,7 @@ class PeerCertificateTest {
 
     @Test
     void refusesWhatOtherMembersWouldRefuse() throws Exception {
-        expectRefusal(next.issue("member"), "first add its authority");
+        expectRefusal(next.issue("member"), "first add its CA");
         expectRefusal(TestAuthority.named("authority").issue("member"), "does not verify");
         expectRefusal(authority.issueForServer("member"), "serverAuth,clientAuth");
         expectRefusal(authority.issueForClient("member"), "serverAuth,clientAuth");
@@ -53,7 +53,7 @@ class PeerCertificateTest {
             certificate.write(folder, "member");
 
             assertThat(reloads(credentials)).isFalse();
-            assertThat(warnings().getLast()).contains("the old ones stay", message);
+            assertThat(warnings().getLast()).contains("keeping the old ones", message);
             assertThatThrownBy(files::check).hasMessageContaining(message);
             assertThatThrownBy(this::open).hasMessageContaining(message);
         }

@@ -49,9 +49,8 @@ class PeerTlsTest {
         awaitLine(
                 cluster.without(untrusted),
                 "closed a connection to the peer port",
-                "none of the trusted authorities has signed its certificate");
-        awaitLine(
-                List.of(untrusted), "unreachable: it does not accept the certificate shown to it");
+                "its certificate is not signed by a trusted CA");
+        awaitLine(List.of(untrusted), "unreachable: it rejected the presented certificate");
 
         authority.issue("member").write(untrusted.home(), "member");
         cluster.awaitEverywhere(Map.of("a", "1", "b", "2"));

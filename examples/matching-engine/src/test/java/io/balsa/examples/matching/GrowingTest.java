@@ -62,7 +62,8 @@ class GrowingTest {
         assertThat(cluster.post(1, "/add-learner", "[-2,'a:1']").status()).isEqualTo(400);
         var follower = cluster.post(2, "/add-learner", "[3,'127.0.0.1:1']");
         assertThat(follower.status()).isEqualTo(409);
-        assertThat(follower.body().get("Err").textValue()).contains("only the leader", "not done");
+        assertThat(follower.body().get("Err").textValue())
+                .contains("only the leader", "not applied");
     }
 
     private void addLearner(int id) throws Exception {

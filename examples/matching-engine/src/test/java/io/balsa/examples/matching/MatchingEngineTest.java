@@ -124,7 +124,7 @@ class MatchingEngineTest {
 
             assertThat(answer.status()).isEqualTo(404);
             assertThat(answer.body().get("Err").textValue())
-                    .endsWith("a port of their own, " + cluster.raftAddress(1));
+                    .endsWith("over the peer port, " + cluster.raftAddress(1));
         }
     }
 

@@ -47,7 +47,7 @@ class CounterTest {
 
         processes.set(0, CounterProcess.start(1, members, folder.resolve("data-1")));
         awaitAnswer(processes.get(0), "12");
-        assertThat(processes.get(0).type("what?")).startsWith("a number adds");
+        assertThat(processes.get(0).type("what?")).startsWith("enter a number to add");
         assertThat(processes.get(0).end()).isZero();
         assertThat(processes.get(1).terminate()).isEqualTo(ENDED_BY_SIGTERM);
     }
@@ -75,7 +75,7 @@ class CounterTest {
                     } catch (IOException e) {
                         throw new AssertionError(e);
                     }
-                    return !last[0].startsWith("no answer");
+                    return !last[0].startsWith("request failed");
                 });
         assertThat(last[0]).isEqualTo(answer);
     }

@@ -11,7 +11,7 @@ record ClusterName(String name) {
     ClusterName {
         if (!UTF_8.newEncoder().canEncode(name)) {
             throw new IllegalArgumentException(
-                    "the cluster name is not valid Unicode: it has an unpaired" + " surrogate");
+                    "the cluster name is not valid Unicode: it has an unpaired surrogate");
         }
     }
 

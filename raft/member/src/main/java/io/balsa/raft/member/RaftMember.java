@@ -55,7 +55,7 @@ public final class RaftMember<R> implements AutoCloseable {
     public PeerAddress address() {
         if (address == null) {
             throw new IllegalStateException(
-                    "the address is unknown because the application supplied the" + " transport");
+                    "the address is unknown because the application supplied the transport");
         }
         return address;
     }

@@ -150,7 +150,7 @@ class RaftMemberTest {
         var nowhere = RaftMember.of(new CommandSet()).id(1).log(new MemoryLog());
 
         assertThatThrownBy(nobody::start).hasMessage("a member needs an id");
-        assertThatThrownBy(homeless::start).hasMessageContaining("a folder");
+        assertThatThrownBy(homeless::start).hasMessageContaining("a data directory");
         assertThatThrownBy(nowhere::start).hasMessageContaining("an address");
     }
 
@@ -203,7 +203,7 @@ class RaftMemberTest {
             assertThatThrownBy(() -> member.node().termination().get(60, TimeUnit.SECONDS))
                     .hasRootCauseInstanceOf(ContractViolation.class)
                     .rootCause()
-                    .hasMessageContaining("a command's bytes stay as they are");
+                    .hasMessageContaining("a command's bytes are not modified");
         }
     }
 

@@ -111,7 +111,7 @@ class RaftMetersTest {
         assertThat(unit("raft.leader.heard.ago")).isEqualTo("seconds");
         assertThat(unit("raft.term")).isNull();
         assertThat(registry.get("raft.votes.granted").functionCounter().getId().getDescription())
-                .isEqualTo("votes for others");
+                .isEqualTo("Votes granted to other members");
     }
 
     private @Nullable String unit(String name) {

@@ -54,7 +54,7 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
             var result = machine.apply(id, command.duplicate());
             check(
                     checksum.of(command) == sum,
-                    "a command's bytes are not modified: the log and the transport" + " share them",
+                    "a command's bytes are not modified: the log and the transport share them",
                     () -> "the bytes of %s changed".formatted(id));
             last = id;
             return result;

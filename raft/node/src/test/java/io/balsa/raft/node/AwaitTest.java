@@ -56,7 +56,8 @@ class AwaitTest {
 
             assertThat(answer.exceptionNow())
                     .isInstanceOf(RaftException.TimedOut.class)
-                    .hasMessageContaining("waited 1.000 s for entry 1000 to be applied")
+                    .hasMessageContaining(
+                            "timed out after 1.000 s waiting for entry 1000 to be applied")
                     .hasMessageContaining("appliedIndex=2");
         }
     }

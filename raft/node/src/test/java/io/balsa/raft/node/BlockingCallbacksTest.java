@@ -122,7 +122,7 @@ class BlockingCallbacksTest {
         assertThat(lines.take())
                 .singleElement()
                 .asString()
-                .startsWith("WARN member 1 applies and reads nothing, and has not for 2 s")
+                .startsWith("WARN member 1 has not applied commands or served reads for 2 s")
                 .contains("CompletableFuture.join", "BlockingCallbacksTest");
 
         mayGoOn.complete(1);

@@ -116,7 +116,7 @@ class CatchUpWaitTest {
         assertThat(transferred).isCompleted();
         assertThat(group.leaderBesides(1)).isNotZero();
         assertThat(reason(caughtUp)).isEqualTo(new ChangeRejection.LeadershipLost());
-        assertThat(caughtUp.exceptionNow()).hasMessageContaining("how far member 4 is");
+        assertThat(caughtUp.exceptionNow()).hasMessageContaining("the progress of member 4");
     }
 
     @Test

@@ -210,7 +210,7 @@ class DurableStateMachineTest {
                 .isInstanceOf(UncheckedIOException.class)
                 .hasCauseInstanceOf(CorruptLogException.class)
                 .hasMessageContaining(what)
-                .hasMessageContaining("under a new id and with an empty state machine");
+                .hasMessageContaining("with a new id and an empty state machine");
         assertThat(runtime.lanes()).isZero();
     }
 
@@ -221,14 +221,14 @@ class DurableStateMachineTest {
 
         assertRefused(
                 DurableStateMachine.upTo(FOURTH, 3),
-                "the state machine has applied entry 2/4, and the log ends with entry 2/3");
+                "the state machine has applied entry 2/4, but the log ends with entry 2/3");
     }
 
     @Test
     void refusesALogThatIsNew() throws IOException {
         assertRefused(
                 DurableStateMachine.upTo(FOURTH, 3),
-                "the state machine has applied entry 2/4, and the log ends with entry 0/0");
+                "the state machine has applied entry 2/4, but the log ends with entry 0/0");
     }
 
     @Test
@@ -237,7 +237,7 @@ class DurableStateMachineTest {
 
         assertRefused(
                 DurableStateMachine.upTo(FOURTH, 3),
-                "the state machine has applied entry 2/4, and the log holds entry 3/4");
+                "the state machine has applied entry 2/4, but the log holds entry 3/4");
     }
 
     @Test
@@ -248,10 +248,10 @@ class DurableStateMachineTest {
 
         assertRefused(
                 DurableStateMachine.upTo(new EntryId(3, 9), 8),
-                "has applied entry 3/9, and the newest snapshot ends with entry 2/9");
+                "has applied entry 3/9, but the newest snapshot ends with entry 2/9");
         assertRefused(
                 DurableStateMachine.upTo(new EntryId(3, 4), 3),
-                "has applied entry 3/4, and the newest snapshot ends with entry 2/9");
+                "has applied entry 3/4, but the newest snapshot ends with entry 2/9");
         assertNothingChanged(base);
     }
 

@@ -157,7 +157,7 @@ class GroupMembershipTest {
 
         assertThat(reason(refused)).isEqualTo(new ChangeRejection.NotLeader(leader));
         assertThat(refused.exceptionNow())
-                .hasMessageContaining("ask member " + leader + " at in process");
+                .hasMessageContaining("send the request to member " + leader + " at in process");
     }
 
     @Test

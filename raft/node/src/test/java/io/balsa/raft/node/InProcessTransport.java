@@ -124,7 +124,7 @@ public final class InProcessTransport {
                     call.run();
                 }
             } catch (RuntimeException e) {
-                log.error("a receiver of messages failed", e);
+                log.error("a message receiver failed", e);
             }
         }
 

@@ -31,7 +31,7 @@ class PeerMessageTest {
     void sendsNoMessageWithoutTheEntriesThatItNames() {
         assertThatThrownBy(() -> PeerMessage.Protocol.withoutEntries(ONE_ENTRY))
                 .isInstanceOf(Check.BrokenInvariant.class)
-                .hasMessageContaining("leaves with them");
+                .hasMessageContaining("is sent with them");
     }
 
     @Test

@@ -75,7 +75,7 @@ class RemovedMemberTest {
         group.run();
         assertThat(answer.exceptionNow())
                 .isInstanceOf(RaftException.NoLeader.class)
-                .hasMessage("this member was removed from its group: ask another member")
+                .hasMessage("this member was removed from its group: try another member")
                 .extracting(failure -> ((RaftException) failure).mayHaveHappened())
                 .isEqualTo(false);
     }

@@ -155,7 +155,7 @@ class SnapshotTest {
         try (var group = LocalGroup.of(1)) {
             var snapshot = group.leader().trigger().snapshot();
 
-            assertThatThrownBy(snapshot::join).hasMessageContaining("no place for snapshots");
+            assertThatThrownBy(snapshot::join).hasMessageContaining("no snapshot store");
         }
     }
 }

@@ -153,9 +153,9 @@ class GrpcTransportTest {
                                 Map.of(),
                                 TransportOptions.DEFAULT))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("cannot listen for other members at " + taken)
+                .hasMessageContaining("cannot listen for peers on " + taken)
                 .hasMessageContaining("in use")
-                .hasMessageContaining("Stop what uses this port");
+                .hasMessageContaining("Stop the process that uses this port");
     }
 
     @Test
@@ -169,7 +169,7 @@ class GrpcTransportTest {
                                 TransportOptions.DEFAULT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("name.invalid:0")
-                .hasMessageContaining("another peer address");
+                .hasMessageContaining("another local peer address");
     }
 
     @Test
@@ -201,6 +201,6 @@ class GrpcTransportTest {
 
         assertThatThrownBy(() -> one.join(GroupId.FIRST, mailboxOfTwo))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("has joined this transport already");
+                .hasMessageContaining("has already joined this transport");
     }
 }

@@ -82,13 +82,13 @@ class HandshakeRejectionTest {
     void refusesWhoWantsAnotherMember() {
         expectRefusal(
                 helloOfTwo().setTo(3),
-                "member 2 wants member 3, but member 1 is at this address",
+                "member 2 dialled member 3, but member 1 is at this address",
                 "check the peer addresses");
     }
 
     @Test
     void refusesWhoUsesItsOwnId() {
-        expectRefusal(helloOfTwo().setFrom(1), "member 1", "give each member an id of its own");
+        expectRefusal(helloOfTwo().setFrom(1), "member 1", "give each member a unique id");
     }
 
     @Test
@@ -97,7 +97,7 @@ class HandshakeRejectionTest {
                 helloOfTwo().setProtocol(2).setOldestProtocol(2),
                 "version 2",
                 "version 1",
-                "that follow each other");
+                "upgrade one release at a time");
     }
 
     /// Otherwise a group could not be upgraded while it serves.
@@ -113,7 +113,7 @@ class HandshakeRejectionTest {
 
     @Test
     void refusesWhoHasNoId() {
-        expectRefusal(helloOfTwo().setFrom(0), "a member id is positive");
+        expectRefusal(helloOfTwo().setFrom(0), "a member id must be positive");
     }
 
     @Test
@@ -144,7 +144,7 @@ class HandshakeRejectionTest {
             var end = caller.awaitEnd();
             assertThat(end.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
             assertThat(end.getDescription())
-                    .contains("a frame of 1048577 bytes, 1048576 are the most");
+                    .contains("a frame of 1048577 bytes, but the limit is 1048576");
         }
     }
 
@@ -167,7 +167,7 @@ class HandshakeRejectionTest {
 
             var end = caller.awaitEnd();
             assertThat(end.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-            assertThat(end.getDescription()).contains("no message known here");
+            assertThat(end.getDescription()).contains("no known message");
             assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
             assertThat(mailbox.mail()).isEmpty();
         }

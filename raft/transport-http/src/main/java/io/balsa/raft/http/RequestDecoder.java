@@ -162,7 +162,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private static void checkSeparator(byte[] line, int start, int expected) {
         if (start != expected || (start > 0 && line[start - 1] != ' ')) {
             throw new IllegalArgumentException(
-                    "the parts of the request line must be separated by a single" + " space");
+                    "the parts of the request line must be separated by a single space");
         }
     }
 

@@ -101,7 +101,7 @@ class CertificateReplacementTest {
 
         var broken = Files.writeString(folder.resolve("broken.pem"), "hello");
         Files.move(broken, folder.resolve("2.pem"), ATOMIC_MOVE, REPLACE_EXISTING);
-        var told = new String[] {"2.pem holds no certificate", "the old ones stay"};
+        var told = new String[] {"2.pem contains no PEM certificate", "keeping the old ones"};
         lines.await(told);
         network.cut(ONE, TWO);
         awaitUnreachable(link);

@@ -103,7 +103,7 @@ class HttpRequestsTest {
     @Test
     void refusesWhoWantsAnotherMember() throws Exception {
         expectStranger(
-                hello().setTo(3), "member 2 wants member 3, but member 1 is at this address");
+                hello().setTo(3), "member 2 dialled member 3, but member 1 is at this address");
     }
 
     @Test
@@ -127,20 +127,22 @@ class HttpRequestsTest {
 
     @Test
     void refusesBytesThatAreNoFrame() throws Exception {
-        expectRefusal(send(request("/raft/vote", new byte[] {1, 2, 3})), 400, "makes no sense");
+        expectRefusal(send(request("/raft/vote", new byte[] {1, 2, 3})), 400, "a malformed frame");
     }
 
     @Test
     void refusesTheFirstFrameOfAMemberIfItMakesNoSense() throws Exception {
         var frame = Frame.newBuilder().setHello(hello()).addEnvelopes(Envelope.newBuilder());
 
-        expectRefusal(post("/raft/vote", frame.build()), 400, "no message known here");
+        expectRefusal(post("/raft/vote", frame.build()), 400, "no known message");
     }
 
     @Test
     void refusesAFrameOnTheWayOfOthers() throws Exception {
         expectRefusal(
-                post("/raft/append", frame(hello())), 400, "a frame goes the way of its traffic");
+                post("/raft/append", frame(hello())),
+                400,
+                "a frame is sent to the path of its traffic kind");
     }
 
     @Test
@@ -150,13 +152,13 @@ class HttpRequestsTest {
         expectRefusal(
                 send(request("/raft/append", bytes)),
                 413,
-                "a frame of 524289 bytes, 524288 are the most");
+                "a frame of 524289 bytes, but the limit is 524288");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/raft", "/raft/vote/", "/kv/a", "/raft/vote?a=b"})
     void saysWhereMembersTalk(String path) throws Exception {
-        expectRefusal(post(path, frame(hello())), 404, "only members talk at this port");
+        expectRefusal(post(path, frame(hello())), 404, "this is the peer port");
     }
 
     @Test
@@ -187,7 +189,7 @@ class HttpRequestsTest {
                         .POST(BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(bytes)))
                         .build();
 
-        expectRefusal(send(chunked), 411, "without its length");
+        expectRefusal(send(chunked), 411, "without Content-Length");
     }
 
     @Test
@@ -199,7 +201,8 @@ class HttpRequestsTest {
             post("/raft/vote", frame(hello()));
 
             until("goodbye", () -> older.heard().contains("409 Conflict"));
-            assertThat(older.heard()).contains("a newer connection of the same member took over");
+            assertThat(older.heard())
+                    .contains("replaced by a newer connection from the same member");
         }
     }
 

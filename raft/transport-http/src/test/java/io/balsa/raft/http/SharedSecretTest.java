@@ -62,7 +62,7 @@ class SharedSecretTest {
         expectRefused(carrier, null, SharedSecret.of(NEW));
 
         lines.await("member 2 at", "member 1 has no shared secret, and member 2 has one");
-        lines.await("was refused", "member 1 has no shared secret, and member 2 has one");
+        lines.await("was rejected", "member 1 has no shared secret, and member 2 has one");
     }
 
     @ParameterizedTest

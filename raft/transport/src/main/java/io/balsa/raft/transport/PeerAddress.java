@@ -17,7 +17,7 @@ public record PeerAddress(String host, int port) {
     public PeerAddress {
         if (port < 0 || port > PORT_MAX || !isHost(host)) {
             throw new IllegalArgumentException(
-                    ("a peer address needs a host name and a port from 0 to %d, got" + " %s:%d")
+                    "a peer address needs a host name and a port from 0 to %d, got %s:%d"
                             .formatted(PORT_MAX, host, port));
         }
     }

@@ -108,7 +108,7 @@ class ServeTest {
             try (var member = serve("file", "127.0.0.1:" + taken.getLocalPort())) {
                 assertThat(member.all())
                         .anyMatch(line -> line.contains("cannot use the data directory " + file))
-                        .anyMatch(line -> line.contains("cannot listen for other members"));
+                        .anyMatch(line -> line.contains("cannot listen for peers"));
                 assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
             }
         }

@@ -24,7 +24,7 @@ final class MemberSlot {
 
     /// What a member logs when its disk fills up, and when it starts on a full disk.
     private static final List<String> DISK_FULL_MESSAGES =
-            List.of("no new writes until there is room", "this member rejects writes");
+            List.of("writes are suspended until disk space is freed", "this member rejects writes");
 
     private final int number;
     private final int clientPort;

@@ -129,7 +129,7 @@ class FaultyDiskTest {
 
         assertFailsOver(faulty, "second");
         cluster.awaitResponse(faulty, "/health", 503, "\"disk\":\"stalled\"");
-        cluster.awaitLog(faulty, "the disk has not answered for");
+        cluster.awaitLog(faulty, "the disk has been stalled for");
 
         disk(faulty).thaw();
         cluster.awaitResponse(faulty, "/health", 200, "\"status\":\"healthy\"");
@@ -149,7 +149,7 @@ class FaultyDiskTest {
                 });
 
         assertFailsOver(faulty, "third");
-        cluster.awaitLog(faulty, "no new writes until there is room");
+        cluster.awaitLog(faulty, "writes are suspended until disk space is freed");
 
         disk(faulty).free();
         cluster.awaitResponse(faulty, "/health", 200, "\"healthy\",\"node_id\":\\d+}");

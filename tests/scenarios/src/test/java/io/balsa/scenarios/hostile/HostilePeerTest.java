@@ -53,7 +53,7 @@ class HostilePeerTest {
         assertUndisturbed(before);
 
         assertThat(first.advertise(NON_MEMBER, "there:1\r\n23:59:59.999 ERROR forged\033[2K"))
-                .contains("does not say as host:port");
+                .contains("advertises an address that is not host:port");
         for (var member : cluster.members()) {
             assertThat(member.log()).doesNotContainPattern("(?m)^23:59:59.999 ERROR forged");
         }

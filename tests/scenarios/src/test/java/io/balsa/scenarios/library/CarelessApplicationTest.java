@@ -31,7 +31,8 @@ class CarelessApplicationTest {
     private static final int ELECTION_MILLIS = Integer.getInteger("scenario.electionMillis", 2_000);
 
     private static final int FLOOD_COMMANDS = 60_000;
-    private static final Pattern LEADER = Pattern.compile("member (\\d) leads term (\\d+)");
+    private static final Pattern LEADER =
+            Pattern.compile("member (\\d) became leader in term (\\d+)");
 
     @RegisterExtension private final Cluster cluster = new Cluster();
 
@@ -60,7 +61,7 @@ class CarelessApplicationTest {
             start(member);
         }
         leader();
-        cluster.awaitLog(first, "the group is now");
+        cluster.awaitLog(first, "the membership is now");
     }
 
     private void aProposedBufferCanBeReused() throws Exception {
@@ -104,7 +105,7 @@ class CarelessApplicationTest {
         }
 
         assertThat(call(leader, "wait")).containsPattern("failed after 1\\d s: .*RaftException");
-        awaitLine(leader, "applies and reads nothing.*CarelessMember");
+        awaitLine(leader, "has not applied commands or served reads.*CarelessMember");
 
         for (var follower : followers) {
             start(follower);
@@ -117,7 +118,9 @@ class CarelessApplicationTest {
 
         assertThat(call(leader, "throw")).startsWith("throw: failed after");
         awaitLine(
-                leader, "stops: its state machine threw .*IllegalArgumentException.* entry \\d+ ");
+                leader,
+                "is stopping: the state machine threw"
+                        + " .*IllegalArgumentException.* entry \\d+ ");
     }
 
     /// The member that has logged its leadership for the highest term.

@@ -88,7 +88,7 @@ public final class RejectionExceptions {
                     "the membership has changed and is now that of entry %s;".formatted(actual)
                             + " read it again";
             case ChangeRejection.GroupExists(var id) ->
-                    ("this member already belongs to a group, with the membership of" + " entry %s")
+                    "this member already belongs to a group, with the membership of entry %s"
                             .formatted(id);
             case ChangeRejection.EmptyMembership() -> "the change would leave no voters";
             case ChangeRejection.NoMajorityLeft(var responsive, var voters) ->
@@ -107,10 +107,10 @@ public final class RejectionExceptions {
     private static String message(ChangeRejection.TransferRelated reason) {
         return switch (reason) {
             case ChangeRejection.Transferring(var to) ->
-                    ("leadership is being transferred to member %s; retry there" + " shortly")
+                    "leadership is being transferred to member %s; retry there shortly"
                             .formatted(to);
             case ChangeRejection.TransferTimedOut(var to) ->
-                    ("the leadership transfer to member %s timed out; the leader is" + " unchanged")
+                    "the leadership transfer to member %s timed out; the leader is unchanged"
                             .formatted(to);
             case ChangeRejection.NoQuorumToElect() ->
                     "the leader's disk does not accept writes, and too few other"
@@ -132,14 +132,14 @@ public final class RejectionExceptions {
                                     .formatted(member)
                             + " change its address";
             case ChangeRejection.ReusedId(var member) ->
-                    ("the id %s belonged to a removed member and cannot be reused;" + " give")
+                    "the id %s belonged to a removed member and cannot be reused; give"
                                     .formatted(member)
                             + " the new member a different id";
             case ChangeRejection.NotCaughtUp(var member) ->
                     "member %s is behind or unreachable, so it remains a learner;".formatted(member)
                             + " retry when it has caught up";
             case ChangeRejection.CancelledByRemoval(var member) ->
-                    ("the change was cancelled because member %s was removed while" + " catching")
+                    "the change was cancelled because member %s was removed while catching"
                                     .formatted(member)
                             + " up; check the membership again";
             case ChangeRejection.NotAnInitialVoter(var member) ->
@@ -147,7 +147,7 @@ public final class RejectionExceptions {
                                     + " request to one that is")
                             .formatted(member);
             case ChangeRejection.NotAVoter(var member) ->
-                    ("member %s is not a voter, so it cannot become leader; promote it" + " first")
+                    "member %s is not a voter, so it cannot become leader; promote it first"
                             .formatted(member);
             case ChangeRejection.TooFarBehind(var member) ->
                     ("member %s is unreachable or too far behind to become leader;"

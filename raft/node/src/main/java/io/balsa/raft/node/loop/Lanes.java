@@ -95,7 +95,7 @@ record Lanes<R>(
         }
         if (!writer.closeWithin(LAST_WRITE_NANOS_MAX)) {
             LOG.error(
-                    "the disk is not responding: abandoned {}, which was never" + " acknowledged",
+                    "the disk is not responding: abandoned {}, which was never acknowledged",
                     writer.current());
             applier.closeWithin(LAST_WRITE_NANOS_MAX);
             return false;

@@ -80,7 +80,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
     /// @param applied the state machine's last applied entry; [EntryId#NONE] if it is in memory
     private record Found(Ballot ballot, LogSlice log, EntryId snapshot, EntryId applied) {
         private static final String REMEDY =
-                ": restore a consistent set of files, or re-add the member with a" + " new id";
+                ": restore a consistent set of files, or re-add the member with a new id";
         private static final String MACHINE_REMEDY = REMEDY + " and an empty state machine";
 
         /// @throws CorruptLogException if no crash can explain this state

@@ -333,7 +333,7 @@ public final class RunningMember<R> {
             setup.environment().store().markUnusable(reason);
         } catch (IOException e) {
             LOG.error(
-                    "member {} could not mark its data as unusable: {}. Do not" + " restart it",
+                    "member {} could not mark its data as unusable: {}. Do not restart it",
                     setup.member(),
                     e.getMessage());
         }

@@ -20,7 +20,7 @@ public enum RaftCounter {
     SNAPSHOTS_SENT("Snapshot transfers started to followers"),
     SNAPSHOTS_INSTALLED("Snapshots installed from a leader"),
     READS_LINEARIZABLE("Linearizable reads, confirmed by a quorum"),
-    READS_LEASE("Reads that the leader's lease may confirm, if lease reads are" + " enabled"),
+    READS_LEASE("Reads that the leader's lease may confirm, if lease reads are enabled"),
     READS_LOCAL("Local reads, which may be stale");
 
     private final String what;

@@ -62,9 +62,7 @@ public final class OperatorLog {
         }
         if (before.membershipStatus() != after.membershipStatus()
                 && after.membershipStatus() == MembershipStatus.REMOVED) {
-            log.warn(
-                    "member {} was removed and can be stopped. Its id must never be" + " reused",
-                    self);
+            log.warn("member {} was removed and can be stopped. Its id must never be reused", self);
         }
         if (before.logTrust() != after.logTrust()) {
             onLogTrust(before.logTrust(), after.logTrust());
@@ -132,9 +130,7 @@ public final class OperatorLog {
         } else if (before == LogTrust.ISOLATED) {
             log.info("member {} was readmitted", self);
         } else if (before == LogTrust.REPAIRING && after == LogTrust.PROVEN) {
-            log.info(
-                    "member {} has recovered all corrupt data and can become leader" + " again",
-                    self);
+            log.info("member {} has recovered all corrupt data and can become leader again", self);
         }
     }
 

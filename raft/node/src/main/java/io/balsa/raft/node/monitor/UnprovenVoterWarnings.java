@@ -57,7 +57,7 @@ final class UnprovenVoterWarnings {
         var since = missedSince.computeIfAbsent(member, _ -> now);
         if (now - since >= timeoutNanos && warned.add(member)) {
             log.warn(
-                    "member {}, the leader: member {} does not count toward the" + " quorum: {}",
+                    "member {}, the leader: member {} does not count toward the quorum: {}",
                     self,
                     member,
                     reason(progress));

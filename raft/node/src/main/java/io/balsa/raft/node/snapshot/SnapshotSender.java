@@ -167,7 +167,7 @@ final class SnapshotSender {
                 fail(transfer, "the receiver is not responding");
             } else if (transfer.isUnresponsive() && !wasUnresponsive) {
                 LOG.info(
-                        "member {} is not responding: its snapshot transfer will resume" + " later",
+                        "member {} is not responding: its snapshot transfer will resume later",
                         transfer.to());
             }
         }

@@ -18,8 +18,8 @@ class RejectionExceptionsTest {
         assertThat(told.reason()).isEqualTo(refusal);
         assertThat(told.mayHaveHappened()).isFalse();
         assertThat(told)
-                .hasMessageContaining("alter nothing")
+                .hasMessageContaining("no-op changes")
                 .hasMessageContaining("unalteredChangesMax = 1024")
-                .hasMessageContaining("ask again");
+                .hasMessageContaining("retry");
     }
 }

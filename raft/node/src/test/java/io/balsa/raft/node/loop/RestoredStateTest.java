@@ -137,7 +137,7 @@ class RestoredStateTest {
 
         assertThatThrownBy(this::comeBack)
                 .isInstanceOf(CorruptLogException.class)
-                .hasMessageContaining("no election can have led there")
+                .hasMessageContaining("elections cannot have reached")
                 .hasMessageContaining("a shared secret");
     }
 
@@ -148,17 +148,17 @@ class RestoredStateTest {
         assertThatThrownBy(this::comeBack)
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining(what)
-                .hasMessageContaining("let the member begin anew under a new id");
+                .hasMessageContaining("re-add the member with a new id");
         assertThat(logOnDisk()).isEqualTo(before);
     }
 
     @Test
     void refusesALogWhoseBeginningNoSnapshotHolds() throws IOException {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
-        assertRefused("the log begins behind entry 3/5, and no snapshot goes up to there");
+        assertRefused("the log starts after entry 3/5, but no snapshot covers that entry");
 
         snapshot(metadata(3, 4));
-        assertRefused("the log begins behind entry 3/5, and no snapshot goes up to there");
+        assertRefused("the log starts after entry 3/5, but no snapshot covers that entry");
     }
 
     /// Both entries are committed, so they must be the same at the same index.
@@ -167,10 +167,10 @@ class RestoredStateTest {
         disk.logBehind(BASE, new Ballot(4, null), commands(BASE, 3, 3));
 
         snapshot(metadata(2, 5));
-        assertRefused("behind entry 3/5, and the newest snapshot ends with entry 2/5");
+        assertRefused("after entry 3/5, but the newest snapshot ends with entry 2/5");
 
         snapshot(metadata(4, 5));
-        assertRefused("behind entry 3/5, and the newest snapshot ends with entry 4/5");
+        assertRefused("after entry 3/5, but the newest snapshot ends with entry 4/5");
     }
 
     /// Both are committed, so the term cannot fall from one to the other.
@@ -179,14 +179,14 @@ class RestoredStateTest {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
         snapshot(metadata(2, 9));
 
-        assertRefused("behind entry 3/5, and the newest snapshot ends with entry 2/9");
+        assertRefused("after entry 3/5, but the newest snapshot ends with entry 2/9");
     }
 
     @Test
     void refusesABallotThatIsOlderThanTheLog() throws IOException {
         disk.log(new Ballot(2, null), commands(EntryId.NONE, 1, 2, 3));
 
-        assertRefused("the ballot is of term 2, and the log ends with entry 3/3");
+        assertRefused("the ballot has term 2, but the log ends with entry 3/3");
     }
 
     // ---- Which membership counts ----

@@ -65,7 +65,7 @@ class OperatorLogTest {
         assertThat(lines.take())
                 .singleElement()
                 .asString()
-                .startsWith("INFO member 2: the group is now voters=[")
+                .startsWith("INFO member 2: the membership is now voters=[")
                 .endsWith(" (entry " + new EntryId(1, 2) + ")");
     }
 
@@ -80,8 +80,7 @@ class OperatorLogTest {
 
         assertThat(lines.take())
                 .containsExactly(
-                        "WARN member 2 gives up leading term 1. It last heard member 1 1100 ms ago,"
-                                + " member 3 never; a leader must hear a majority every 1000 ms");
+                        "WARN member 2 stepped down as leader of term 1. Last contact: member 1 1100 ms ago, member 3 never; a leader must hear a majority every 1000 ms");
     }
 
     private static FollowerStatus heardAt(long time) {
@@ -119,10 +118,7 @@ class OperatorLogTest {
         show(MembershipStatus.REMOVED, LogTrust.PROVEN, 1);
         show(MembershipStatus.REMOVED, LogTrust.PROVEN, 1);
 
-        assertThat(lines.take())
-                .singleElement()
-                .asString()
-                .startsWith("WARN member 2 was removed from its group");
+        assertThat(lines.take()).singleElement().asString().startsWith("WARN member 2 was removed");
     }
 
     @Test
@@ -136,7 +132,7 @@ class OperatorLogTest {
 
         show(MembershipStatus.VOTER, LogTrust.UNPROVEN, 1);
         show(MembershipStatus.VOTER, LogTrust.PROVEN, 1);
-        assertThat(lines.take()).containsExactly("INFO member 2 is allowed back into its group");
+        assertThat(lines.take()).containsExactly("INFO member 2 was readmitted");
     }
 
     @Test

@@ -43,15 +43,13 @@ class UnprovenVoterWarningsTest {
         poll(UNPROVEN, 2 * PATIENCE);
         assertThat(lines.take())
                 .containsExactly(
-                        "WARN member 1, the leader: member 2 does not count towards "
-                                + "majorities: its log was empty, and it must first receive "
-                                + "all committed entries");
+                        "WARN member 1, the leader: member 2 does not count toward the quorum: its log was empty, and it must first receive all committed entries");
 
         poll(GOOD, 3 * PATIENCE);
         poll(GOOD, 4 * PATIENCE);
         assertThat(lines.take())
                 .containsExactly(
-                        "INFO member 1, the leader: member 2 counts towards majorities again");
+                        "INFO member 1, the leader: member 2 counts toward the quorum again");
     }
 
     @Test
@@ -68,7 +66,7 @@ class UnprovenVoterWarningsTest {
     void tellsSilenceFromIsolation() {
         poll(progress(Phase.PROBING, Message.NO_STAMP, false), 0);
         poll(progress(Phase.PROBING, Message.NO_STAMP, false), PATIENCE);
-        assertThat(lines.take()).singleElement().asString().endsWith("it has not answered yet");
+        assertThat(lines.take()).singleElement().asString().endsWith("it has not responded yet");
 
         log.onNoLeader();
         poll(progress(Phase.ISOLATED, 7, false), 2 * PATIENCE);

@@ -74,7 +74,7 @@ final class MemoryLink implements Transport.Link {
         try {
             call.run();
         } catch (RuntimeException e) {
-            log.error("a receiver of messages failed", e);
+            log.error("a message receiver failed", e);
         }
     }
 

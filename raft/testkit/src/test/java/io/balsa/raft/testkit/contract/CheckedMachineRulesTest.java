@@ -59,7 +59,7 @@ class CheckedMachineRulesTest {
     @Test
     void commandsComeInOrder() {
         apply(2, 5);
-        var rule = "in the order of the log, each once";
+        var rule = "in log order, exactly once";
         assertBreaks(rule, () -> apply(2, 5));
         assertBreaks(rule, () -> apply(1, 6));
         apply(2, 9);
@@ -71,7 +71,7 @@ class CheckedMachineRulesTest {
         reading.apply(new EntryId(1, 1), ByteBuffer.allocate(3));
         var writing = new CheckedStateMachine<>((id, command) -> command.limit(2).put((byte) 1));
         assertBreaks(
-                "bytes stay as they are",
+                "bytes are not modified",
                 () -> writing.apply(new EntryId(1, 1), ByteBuffer.allocate(3)));
     }
 

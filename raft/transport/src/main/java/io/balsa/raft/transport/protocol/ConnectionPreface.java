@@ -113,7 +113,7 @@ public enum ConnectionPreface implements ProtocolDetector {
         var length = Math.min(received.readableBytes(), LOGGED_BYTES_MAX);
         var prefix = text(received, length);
         if (prefix.contains("HTTP/1") || prefix.matches("(?s)(GET|POST|PUT|HEAD|DELETE) .*")) {
-            return "it speaks HTTP/1, but this is the peer port; clients use the" + " client port";
+            return "it speaks HTTP/1, but this is the peer port; clients use the client port";
         }
         if (received.getByte(received.readerIndex()) == TLS_HANDSHAKE) {
             return "it speaks TLS, but this port does not; compare the members' TLS" + " settings";

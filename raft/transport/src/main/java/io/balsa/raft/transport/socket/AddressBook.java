@@ -132,7 +132,7 @@ final class AddressBook {
             if (known == null) {
                 rateLimitedLog.warn(
                         "address " + member,
-                        ("member %s is unreachable: %s; update its address in the" + " membership")
+                        "member %s is unreachable: %s; update its address in the membership"
                                 .formatted(member, e.getMessage()));
             }
             return known;

@@ -119,7 +119,7 @@ record Handshake(
         }
         return isAddress(hello.getAddress())
                 ? secretMismatch(hello, from)
-                : ("member %s advertises an address that is not host:port: check its" + " address")
+                : "member %s advertises an address that is not host:port: check its address"
                         .formatted(from);
     }
 

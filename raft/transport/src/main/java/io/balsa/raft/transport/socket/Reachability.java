@@ -137,7 +137,7 @@ final class Reachability {
     void onOverflow() {
         rateLimitedLog.warn(
                 "overflow " + member,
-                ("the send queue for member %s at %s is full; some messages were" + " dropped")
+                "the send queue for member %s at %s is full; some messages were dropped"
                         .formatted(member, addresses));
         receivers.notifyUnreachable(member);
     }

@@ -31,47 +31,45 @@ class MalformedFrameTest {
 
     @Test
     void refusesEntriesThatCannotBeAPieceOfALog() {
-        refuses(entries().setPrevious(id(-1, 10)), "term is not negative");
-        refuses(entries().setPrevious(id(2, -10)), "index is not negative");
-        refuses(
-                entries().setPrevious(id(2, Long.MAX_VALUE)),
-                "index is not negative nor beyond 2^62");
-        refuses(entries().setTerm(-1), "term is not negative");
-        refuses(entries().setTerm(Long.MAX_VALUE), "term is not negative nor beyond 2^62");
-        refuses(entries().setCommit(-1), "commit is not negative");
+        refuses(entries().setPrevious(id(-1, 10)), "term is between 0 and 2^62");
+        refuses(entries().setPrevious(id(2, -10)), "index is between 0 and 2^62");
+        refuses(entries().setPrevious(id(2, Long.MAX_VALUE)), "index is between 0 and 2^62");
+        refuses(entries().setTerm(-1), "term is between 0 and 2^62");
+        refuses(entries().setTerm(Long.MAX_VALUE), "term is between 0 and 2^62");
+        refuses(entries().setCommit(-1), "commit is between 0 and 2^62");
         refuses(entries().clearTerms(), "each term has a start");
         refuses(entries().clearTerms().clearTermStarts(), "terms start where entries are");
         refuses(entries().setTermStarts(0, 1), "terms start at entries");
         refuses(entries().addTermStarts(3).addTerms(9), "terms start at entries");
-        refuses(entries().addTermStarts(0).addTerms(9), "terms grow along the log");
-        refuses(entries().addTermStarts(1).addTerms(1), "terms grow along the log");
-        refuses(entries().setPrevious(id(4, 10)), "terms grow along the log");
-        refuses(entries().addBlanks(3), "the places of kinds ascend and exist");
-        refuses(entries().addBlanks(1).addBlanks(0), "the places of kinds ascend and exist");
-        refuses(entries().addMemberships(-1), "the places of kinds ascend and exist");
-        refuses(entries().addMemberships(1), "a message makes no sense");
+        refuses(entries().addTermStarts(0).addTerms(9), "terms do not decrease along the log");
+        refuses(entries().addTermStarts(1).addTerms(1), "terms do not decrease along the log");
+        refuses(entries().setPrevious(id(4, 10)), "terms do not decrease along the log");
+        refuses(entries().addBlanks(3), "entries are ascending and in range");
+        refuses(entries().addBlanks(1).addBlanks(0), "entries are ascending and in range");
+        refuses(entries().addMemberships(-1), "entries are ascending and in range");
+        refuses(entries().addMemberships(1), "invalid message");
     }
 
     @Test
     void refusesSizesThatDoNotAddUp() {
         refuses(entries().setPayloadBytes(2, 4), "add up");
-        refuses(entries().setPayloadBytes(2, 2), "no payload that no message names");
+        refuses(entries().setPayloadBytes(2, 2), "belongs to a message");
         refuses(entries().setPayloadBytes(0, -1), "add up");
         refuses(entries().setPayloadBytes(0, Integer.MAX_VALUE), "add up");
     }
 
     @Test
     void refusesOtherMessagesThatMakeNoSense() {
-        refuses(Envelope.newBuilder(), "no message known here");
+        refuses(Envelope.newBuilder(), "no known message");
         refuses(
                 Envelope.newBuilder().setVote(Wire.Vote.newBuilder().setTerm(-5)),
-                "term is not negative");
+                "term is between 0 and 2^62");
         refuses(
                 Envelope.newBuilder().setAppended(Wire.Appended.newBuilder().setMatched(-5)),
-                "matched is not negative");
+                "matched is between 0 and 2^62");
         refuses(
                 Envelope.newBuilder().setProposalRejected(Wire.ProposalRejected.newBuilder()),
-                "no reason known here");
+                "unknown rejection reason");
         refuses(
                 Envelope.newBuilder()
                         .setProposalRejected(

@@ -102,16 +102,16 @@ class ReachabilityTest {
         onLoop(() -> {
             reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
             now.addAndGet(TimeUnit.SECONDS.toNanos(29));
-            reachability.onBroken(TrafficKind.LEADERSHIP, "it does not accept the certificate");
+            reachability.onBroken(TrafficKind.LEADERSHIP, "it rejected the presented certificate");
             now.addAndGet(TimeUnit.SECONDS.toNanos(2));
             reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
         });
         assertThat(operatorsLines()).hasSize(1);
 
         onLoop(() -> {
-            reachability.onBroken(TrafficKind.REPLICATION, "it does not accept the certificate");
+            reachability.onBroken(TrafficKind.REPLICATION, "it rejected the presented certificate");
             now.addAndGet(TimeUnit.SECONDS.toNanos(31));
-            reachability.onBroken(TrafficKind.REPLICATION, "it does not accept the certificate");
+            reachability.onBroken(TrafficKind.REPLICATION, "it rejected the presented certificate");
         });
         assertThat(operatorsLines()).hasSize(2);
         assertThat(lines.stream().map(ReachabilityTest::text))

@@ -99,7 +99,7 @@ class TcpConnectionsTest {
             caller.send(hello(ONE).build());
 
             caller.awaitOpening();
-            assertThat(caller.awaitFarewell()).contains("give each member an id of its own");
+            assertThat(caller.awaitFarewell()).contains("give each member a unique id");
         }
     }
 
@@ -113,7 +113,7 @@ class TcpConnectionsTest {
 
             caller.awaitOpening();
             assertThat(caller.awaitFarewell())
-                    .contains("member 2 does not say as host:port where it is")
+                    .contains("member 2 advertises an address that is not host:port")
                     .doesNotContain("all is well");
         }
     }
@@ -148,7 +148,7 @@ class TcpConnectionsTest {
             caller.say(new byte[] {0x7F, -1, -1, -1});
 
             assertThat(caller.awaitFarewell())
-                    .contains("a frame of 2147483647 bytes, 524288 are the most");
+                    .contains("a frame of 2147483647 bytes, but the limit is 524288");
         }
     }
 
@@ -158,7 +158,7 @@ class TcpConnectionsTest {
             caller.say(new byte[] {0, 0, 0, 3, 1, 2, 3});
             caller.send(HEARTBEAT);
 
-            assertThat(caller.awaitFarewell()).contains("a frame that makes no sense");
+            assertThat(caller.awaitFarewell()).contains("a malformed frame");
             assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
             assertThat(mailbox.mail()).isEmpty();
         }
@@ -169,7 +169,7 @@ class TcpConnectionsTest {
         try (var caller = welcomed()) {
             caller.say(new byte[Integer.BYTES]);
 
-            assertThat(caller.awaitFarewell()).contains("a frame that makes no sense");
+            assertThat(caller.awaitFarewell()).contains("a malformed frame");
         }
     }
 
@@ -177,7 +177,7 @@ class TcpConnectionsTest {
     void endsTheOldConnectionWhenAMemberDialsAgain() throws IOException {
         try (var old = welcomed();
                 var young = welcomed()) {
-            assertThat(old.awaitFarewell()).contains("took over");
+            assertThat(old.awaitFarewell()).contains("replaced by");
             young.send(HEARTBEAT);
             until("heartbeat", () -> mailbox.hasMessage(ExampleMessages.heartbeat(5)));
         }

@@ -120,7 +120,8 @@ class OpenraftRoutesTest {
                                 + "the cluster has no member 9");
         assertThat(http.post(server, "/change-membership", "[]"))
                 .startsWith(
-                        "200 {\"Err\":{\"ChangeRejected\":{\"message\":\"no voter would be left");
+                        "200 {\"Err\":{\"ChangeRejected\":{\"message\":\"the change"
+                                + " would leave no voters");
     }
 
     /// It could never be removed from the log.
