@@ -22,7 +22,7 @@ class Shop {
         return EmbeddedMember.start(directory);
     }
 
-    @Bean(destroyMethod = "") // It ends with the member.
+    @Bean(destroyMethod = "") // Closed with the member.
     BalsaClient client(EmbeddedMember member) {
         return member.client();
     }

@@ -28,6 +28,6 @@ class MemberProducer {
     @Produces
     @Singleton
     BalsaClient client(EmbeddedMember member) {
-        return member.client(); // It ends with the member.
+        return member.client(); // Closed with the member.
     }
 }

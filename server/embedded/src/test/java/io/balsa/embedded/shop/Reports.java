@@ -16,7 +16,7 @@ class Reports {
         this.client = client;
     }
 
-    /// One process at a time, and none that has lost the lock meanwhile.
+    /// Writes under the lock, and only if the lock is still held.
     boolean write(String report) {
         try (var lock = client.recipes().lock("report").acquire()) {
             var written = Operation.put("report/latest", report);
