@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-embedded</artifactId>
-  <description>A whole member inside a Java program, and a client that reaches it without a socket.</description>
+  <description>A member embedded in a Java application, with an in-process client.</description>
 
   <properties>
     <!-- MicroProfile's classes name annotations of OSGi, which are in none of its libraries. -->

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// A port that accepts connections and closes them at once.
 final class ClosingPort implements AutoCloseable {
-    /// gRPC's own waits between this many connections are longer than 12 s together.
+    /// gRPC's own reconnect backoff for this many connections adds up to more than 12 s.
     private static final int CONNECTIONS = 6;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ final class ClosingPort implements AutoCloseable {
                 connections.incrementAndGet();
             }
         } catch (IOException _) {
-            // The test is over.
+            // The test has finished.
         }
     }
 

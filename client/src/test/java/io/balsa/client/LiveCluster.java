@@ -5,9 +5,9 @@ import io.balsa.testkit.TestCluster;
 
 import java.util.List;
 
-/// Real members with clients. All end with the test.
+/// A real cluster with clients. All are closed after the test.
 final class LiveCluster extends TestCluster {
-    /// A client with long timeouts that asks these members in this order.
+    /// A client with long timeouts that tries these members in this order.
     BalsaClient client(List<Server> servers) {
         var endpoints = servers.stream().map(TestCluster::endpoint).toArray(String[]::new);
         return client(ClientOptions.of(endpoints).withTimeout(TIMEOUT));

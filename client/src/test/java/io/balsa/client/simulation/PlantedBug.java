@@ -1,18 +1,18 @@
 package io.balsa.client.simulation;
 
-/// Planted, to see that it is found.
+/// Bugs that are planted to verify that the simulation finds them.
 enum PlantedBug {
     NONE,
-    /// What a lock protects accepts everything.
+    /// The protected resource accepts every token.
     TOKENS_ARE_IGNORED,
-    /// Holders count the time as if much less of it had passed.
+    /// Holders' clocks run much too slowly.
     CLOCKS_ARE_IGNORED,
     /// Members apply a transaction with a condition as often as it is sent.
     SESSIONS_ARE_IGNORED,
-    /// Members answer reads with what they have, however old it is.
+    /// Members serve reads from their local state, however stale.
     READS_ARE_LOCAL,
-    /// Watches skip what is compacted, and do not say so.
+    /// Watches silently skip compacted revisions.
     COMPACTION_IS_HIDDEN,
-    /// Watches do not answer who asks for their progress.
+    /// Watches ignore progress requests.
     PROGRESS_IS_HIDDEN
 }

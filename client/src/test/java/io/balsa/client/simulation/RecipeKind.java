@@ -6,7 +6,7 @@ import io.balsa.client.recipes.Recipes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// What a simulated client asks for.
+/// What a simulated client acquires.
 enum RecipeKind {
     LOCK,
     SEVERAL_LOCKS,
@@ -39,7 +39,7 @@ enum RecipeKind {
         };
     }
 
-    /// May somebody get this while others have those?
+    /// Whether this may be acquired while the others are held.
     boolean isCompatibleWith(List<RecipeKind> others) {
         return switch (this) {
             case LOCK, SEVERAL_LOCKS -> !others.contains(LOCK) && !others.contains(SEVERAL_LOCKS);

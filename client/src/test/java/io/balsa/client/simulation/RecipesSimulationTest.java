@@ -81,7 +81,7 @@ class RecipesSimulationTest {
         "SESSIONS_ARE_IGNORED, AddsCountOnce, 8",
         "READS_ARE_LOCAL, BarriersHold, 6",
         "COMPACTION_IS_HIDDEN, CachesAreExact, 4",
-        "PROGRESS_IS_HIDDEN, NobodyWaitsForEver, 24"
+        "PROGRESS_IS_HIDDEN, NoStarvation, 24"
     })
     void findsAPlantedBug(PlantedBug bug, String property, int firstSeed) {
         var found = new ArrayList<String>();

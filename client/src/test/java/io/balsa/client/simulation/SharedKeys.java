@@ -118,7 +118,7 @@ final class SharedKeys {
     /// @param since the revision when the wait began
     void checkPassed(long since) {
         if (LongStream.rangeClosed(since, revision()).allMatch(this::hasBarrier)) {
-            fail("BarriersHold", "somebody passed, though it is set since revision " + since);
+            fail("BarriersHold", "a waiter passed, though set since revision " + since);
         }
     }
 

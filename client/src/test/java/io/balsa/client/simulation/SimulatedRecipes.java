@@ -146,7 +146,7 @@ final class SimulatedRecipes implements SimulatedService<KvResult> {
         var end = world.time().now() + 10 * CONTENDERS * ttlMax;
         while (!waitedFor().isEmpty()) {
             if (world.time().now() > end) {
-                throw new Violation("NobodyWaitsForEver", "still missing: " + waitedFor());
+                throw new Violation("NoStarvation", "still missing: " + waitedFor());
             }
             world.time().runUntil(world.time().now() + world.electionMaxNanos());
         }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 class ImportedSettingsTest {
-    private static final String NOBODY = "127.0.0.1:1";
+    private static final String UNREACHABLE = "127.0.0.1:1";
 
     private EmbeddedMember member;
 
@@ -74,7 +74,7 @@ class ImportedSettingsTest {
                 .web(WebApplicationType.NONE)
                 .run(
                         "--balsa.endpoints=" + endpoint,
-                        "--balsa.timeout=" + (endpoint.equals(NOBODY) ? "2s" : "60s"),
+                        "--balsa.timeout=" + (endpoint.equals(UNREACHABLE) ? "2s" : "60s"),
                         "--spring.config.import=" + imported);
     }
 
@@ -114,9 +114,9 @@ class ImportedSettingsTest {
 
     @Test
     void areNeededUnlessTheyAreOptional() {
-        assertThatThrownBy(() -> run(NOBODY, "balsa:shop/settings/").close())
+        assertThatThrownBy(() -> run(UNREACHABLE, "balsa:shop/settings/").close())
                 .isInstanceOf(ConfigDataResourceNotFoundException.class);
-        try (var shop = run(NOBODY, "optional:balsa:shop/settings/")) {
+        try (var shop = run(UNREACHABLE, "optional:balsa:shop/settings/")) {
             assertThat(shop.getBean(Orders.class).max()).isEqualTo(1);
         }
     }

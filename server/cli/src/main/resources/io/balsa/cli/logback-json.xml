@@ -1,4 +1,4 @@
-<!-- For programs: one object on each line. -->
+<!-- Machine-readable: one object per line. -->
 <included>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

@@ -44,15 +44,15 @@ class JsonFailuresTest {
 
     @Test
     void noMemberIsReachable() throws Exception {
-        var nobody = TestCluster.unusedEndpoint();
+        var unused = TestCluster.unusedEndpoint();
 
         for (var command : new String[] {"get k", "cluster transfer", "cluster watch"}) {
-            var failure = failure(CliRunner.run((command + " -o json -e " + nobody).split(" ")));
+            var failure = failure(CliRunner.run((command + " -o json -e " + unused).split(" ")));
 
             assertThat(failure.get("code").asText()).isEqualTo("unreachable");
-            assertThat(failure.get("member").asText()).isEqualTo(nobody);
+            assertThat(failure.get("member").asText()).isEqualTo(unused);
             assertThat(failure.get("exit_code").asInt()).isEqualTo(3);
-            assertThat(failure.get("message").asText()).contains(nobody + ": connection refused");
+            assertThat(failure.get("message").asText()).contains(unused + ": connection refused");
             assertThat(failure.get("hint").asText()).contains("--endpoints");
         }
     }

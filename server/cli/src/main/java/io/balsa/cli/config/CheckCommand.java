@@ -56,7 +56,7 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         try {
             var config = ConfigReader.read(file, options.overrides());
-            OptionalLibraries.load(config);
+            OptionalLibraries.load(config.config());
             var settings = config.settings();
             var out = spec.commandLine().getOut();
             out.print(

@@ -30,9 +30,9 @@ class AuthCommandsTest {
         does("user", "grant-role", "ann", "some");
         does("auth", "enable");
 
-        var nobody = run("put", "a/1", "x");
-        assertThat(nobody.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(nobody.err()).contains("--user");
+        var anonymous = run("put", "a/1", "x");
+        assertThat(anonymous.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(anonymous.err()).contains("--user");
         does("put", "a/1", "x", "--user", "ann:word");
         assertThat(run("get", "a/1", "--user", "ann:word").out()).isEqualTo("x\n");
         assertThat(run("--user", "ann:word", "get", "a/1").out()).isEqualTo("x\n");

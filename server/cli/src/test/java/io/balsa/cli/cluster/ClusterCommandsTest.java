@@ -136,14 +136,14 @@ class ClusterCommandsTest {
         var down = others.getFirst().state().member().value();
         var up = others.getLast().state().member().value();
         others.getFirst().close();
-        var asked = TestCluster.endpoints(List.of(leader, others.getLast()));
+        var endpoints = TestCluster.endpoints(List.of(leader, others.getLast()));
 
         TestCluster.await(() -> servers.stream().anyMatch(server -> hasLost(server, down)));
         failed(
-                run("cluster transfer %d -e %s".formatted(down, asked)),
+                run("cluster transfer %d -e %s".formatted(down, endpoints)),
                 "no recent contact with member");
         failed(
-                run("cluster remove %d -e %s".formatted(up, asked)),
+                run("cluster remove %d -e %s".formatted(up, endpoints)),
                 "2 voters",
                 "only 1 can be reached",
                 "--force");
@@ -161,18 +161,18 @@ class ClusterCommandsTest {
     @Test
     void reportsALearnerThatDoesNotCatchUp() throws Exception {
         var one = TestCluster.endpoint(cluster.alone());
-        var nobody = TestCluster.unusedEndpoint();
+        var unused = TestCluster.unusedEndpoint();
 
         var outcome =
-                run("cluster add-learner 2=%s --catch-up-timeout 1ms -e %s".formatted(nobody, one));
+                run("cluster add-learner 2=%s --catch-up-timeout 1ms -e %s".formatted(unused, one));
 
         assertThat(outcome.exitCode()).isEqualTo(4);
         assertThat(outcome.err())
-                .contains("has not caught up", "is not responding", nobody, "keeps catching up");
+                .contains("has not caught up", "is not responding", unused, "keeps catching up");
         failed(run("cluster transfer 2 -e " + one), "is a learner", "'balsa cluster promote 2'");
         failed(run("cluster promote 2 -e " + one), "no recent contact with member 2", "Start it");
         assertThat(ok("cluster remove 2 -e " + one).out()).doesNotContain("learner");
-        assertThat(ok("cluster add-learner 3=%s --no-wait -e %s".formatted(nobody, one)).out())
+        assertThat(ok("cluster add-learner 3=%s --no-wait -e %s".formatted(unused, one)).out())
                 .contains("learner");
     }
 
@@ -208,7 +208,7 @@ class ClusterCommandsTest {
 
     @Test
     void reportsThatNoMemberIsReachable() throws Exception {
-        var nobody = TestCluster.unusedEndpoint();
+        var unused = TestCluster.unusedEndpoint();
 
         for (var command :
                 List.of(
@@ -218,10 +218,10 @@ class ClusterCommandsTest {
                         "remove 2",
                         "transfer",
                         "watch")) {
-            var outcome = run("cluster %s -e %s".formatted(command, nobody));
+            var outcome = run("cluster %s -e %s".formatted(command, unused));
 
             assertThat(outcome.exitCode()).isEqualTo(3);
-            assertThat(outcome.err()).contains(nobody + ": connection refused", "--endpoints");
+            assertThat(outcome.err()).contains(unused + ": connection refused", "--endpoints");
         }
     }
 

@@ -253,16 +253,16 @@ class KeyCommandsTest {
 
     @Test
     void namesTheUnreachableEndpointWithAHint() throws Exception {
-        var nobody = TestCluster.unusedEndpoint();
+        var unused = TestCluster.unusedEndpoint();
 
         for (var command :
                 new String[] {"get k", "put k v", "del k", "range", "cas k v --if-absent"}) {
-            var outcome = CliRunner.run((command + " --timeout 2s -e " + nobody).split(" "));
+            var outcome = CliRunner.run((command + " --timeout 2s -e " + unused).split(" "));
 
             assertThat(outcome.exitCode()).isEqualTo(3);
             assertThat(outcome.out()).isEmpty();
             assertThat(outcome.err())
-                    .startsWith("balsa: no member responded. " + nobody)
+                    .startsWith("balsa: no member responded. " + unused)
                     .contains("refused", "Start three with 'balsa demo'");
         }
     }

@@ -74,10 +74,10 @@ class ProgressBarTest {
                         },
                         () -> {
                             assertThat(awaited(seen)).isTrue();
-                            return "sound";
+                            return "intact";
                         });
 
-        assertThat(result).isEqualTo("sound");
+        assertThat(result).isEqualTo("intact");
         assertThat(err.toString()).contains("checking the log [██████").endsWith("\r\033[K");
     }
 
