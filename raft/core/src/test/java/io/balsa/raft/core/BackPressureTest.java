@@ -45,7 +45,7 @@ class BackPressureTest {
     void hasRoomAgainOnceAQuorumHoldsTheEntries() {
         propose(1, 1, BYTES_MAX);
 
-        ExampleGroups.response(leader, TWO, 3);
+        ExampleGroups.respond(leader, TWO, 3);
         propose(2, 1, BYTES_MAX);
         propose(3, 1, 1);
 
@@ -59,8 +59,8 @@ class BackPressureTest {
     void countsAProposalUntilItsOwnDiskHoldsIt() {
         leader.holdDisk();
         propose(1, 1, BYTES_MAX);
-        ExampleGroups.response(leader, TWO, 3);
-        ExampleGroups.response(leader, LoneMember.THREE, 3);
+        ExampleGroups.respond(leader, TWO, 3);
+        ExampleGroups.respond(leader, LoneMember.THREE, 3);
 
         propose(2, 1, 1);
         leader.finishWrites();
@@ -75,9 +75,9 @@ class BackPressureTest {
     void countsAProposalUntilAQuorumHoldsAllOfIt() {
         propose(1, 2, BYTES_MAX);
 
-        ExampleGroups.response(leader, TWO, 3);
+        ExampleGroups.respond(leader, TWO, 3);
         propose(2, 1, 1);
-        ExampleGroups.response(leader, TWO, 4);
+        ExampleGroups.respond(leader, TWO, 4);
         propose(3, 1, 1);
 
         assertThat(accepted()).containsExactly(1L, 3L);
@@ -90,7 +90,7 @@ class BackPressureTest {
     void takesInAProposalThatIsLargerThanTheLimitWhenNothingElseWaits() {
         propose(1, 1, 2 * BYTES_MAX);
         propose(2, 1, 1);
-        ExampleGroups.response(leader, TWO, 3);
+        ExampleGroups.respond(leader, TWO, 3);
         propose(3, 1, 2 * BYTES_MAX);
 
         assertThat(accepted()).containsExactly(1L, 3L);
@@ -103,7 +103,7 @@ class BackPressureTest {
         propose(1, (int) ENTRIES_MAX - 1, 0);
         propose(2, 2, 0);
         propose(3, 1, 0);
-        ExampleGroups.response(leader, TWO, 3);
+        ExampleGroups.respond(leader, TWO, 3);
         propose(4, 2, 0);
         propose(5, 1, 0);
 
@@ -138,7 +138,7 @@ class BackPressureTest {
         leader.hear(TWO, new Message.RequestReadIndex(2, 7, false, false));
 
         assertThat(leader.done(Effect.RejectRead.class)).isEmpty();
-        ExampleGroups.response(leader, TWO, 2);
+        ExampleGroups.respond(leader, TWO, 2);
         assertThat(leader.done(Effect.ReadAt.class)).hasSize(READS_MAX);
         assertThat(leader.sentTo(TWO)).noneMatch(Message.ReadIndex.class::isInstance);
     }

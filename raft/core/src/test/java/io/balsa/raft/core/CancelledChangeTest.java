@@ -6,7 +6,7 @@ import static io.balsa.raft.core.ExampleGroups.at;
 import static io.balsa.raft.core.ExampleGroups.change;
 import static io.balsa.raft.core.ExampleGroups.ids;
 import static io.balsa.raft.core.ExampleGroups.leaderThatWaitsForFour;
-import static io.balsa.raft.core.ExampleGroups.response;
+import static io.balsa.raft.core.ExampleGroups.respond;
 import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +38,7 @@ class CancelledChangeTest {
 
     private static void assertThatTheChangeGoesOn(LoneMember leader) {
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         assertThat(leader.raft().membership().voterSets().getLast()).contains(FOUR);
     }
 

@@ -207,7 +207,7 @@ class CrashRecoveryTest {
         var entries = slice(FIRST, 3);
 
         assertThatThrownBy(() -> new AppendEntries(2, entries, 0, 0))
-                .hasMessageContaining("later term");
+                .hasMessageContaining("higher term");
     }
 
     @Test

@@ -42,7 +42,7 @@ class DiskChangedTest {
             return leader;
         }
 
-        private static void response(LoneMember leader, MemberId member, long matched) {
+        private static void respond(LoneMember leader, MemberId member, long matched) {
             leader.hear(member, new HeartbeatResponse(2, matched, leader.now()));
         }
 
@@ -95,8 +95,8 @@ class DiskChangedTest {
 
             for (var i = 0; i < 9; i++) {
                 leader.pass(TIMING.electionMinNanos() / 10);
-                response(leader, TWO, 2);
-                response(leader, THREE, 2);
+                respond(leader, TWO, 2);
+                respond(leader, THREE, 2);
             }
             assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
 

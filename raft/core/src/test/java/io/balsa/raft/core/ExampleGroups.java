@@ -57,7 +57,7 @@ final class ExampleGroups {
         leader.hear(LoneMember.TWO, new Message.Appended(2, 3, leader.now()));
         leader.hear(LoneMember.THREE, new Message.Appended(2, 3, leader.now()));
         for (var learner : learners) {
-            response(leader, learner, 3);
+            respond(leader, learner, 3);
         }
         leader.forget();
         return leader;
@@ -99,7 +99,7 @@ final class ExampleGroups {
     }
 
     /// `follower` answers the leader's latest message: its disk has everything up to `matched`.
-    static void response(LoneMember leader, MemberId follower, long matched) {
+    static void respond(LoneMember leader, MemberId follower, long matched) {
         var stamp = leader.now() + 50; // After all that was sent by now.
         leader.hear(follower, new Message.Appended(2, matched, stamp));
     }

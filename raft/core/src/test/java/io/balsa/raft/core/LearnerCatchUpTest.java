@@ -11,7 +11,7 @@ import static io.balsa.raft.core.ExampleGroups.leader;
 import static io.balsa.raft.core.ExampleGroups.leaderThatWaitsForFour;
 import static io.balsa.raft.core.ExampleGroups.leaderWith;
 import static io.balsa.raft.core.ExampleGroups.memberWith;
-import static io.balsa.raft.core.ExampleGroups.response;
+import static io.balsa.raft.core.ExampleGroups.respond;
 import static io.balsa.raft.core.LoneMember.SELF;
 import static io.balsa.raft.core.LoneMember.THREE;
 import static io.balsa.raft.core.LoneMember.TIMING;
@@ -38,7 +38,7 @@ class LearnerCatchUpTest {
         leader.forget();
         assertThat(configured(leader)).isEmpty();
 
-        response(leader, FOUR, 2);
+        respond(leader, FOUR, 2);
 
         assertThat(configured(leader)).hasSize(1);
         assertThat(leader.raft().membership().voterSets())
@@ -54,10 +54,10 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(2, 1_003, leader.now()));
         leader.forget();
 
-        response(leader, FOUR, 2);
+        respond(leader, FOUR, 2);
         assertThat(configured(leader)).isEmpty();
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -68,10 +68,10 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(2, 3, leader.now()));
         leader.forget();
 
-        response(leader, FOUR, 1);
+        respond(leader, FOUR, 1);
         assertThat(configured(leader)).isEmpty();
 
-        response(leader, FOUR, 2);
+        respond(leader, FOUR, 2);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -110,7 +110,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(configured(leader)).isEmpty();
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -126,7 +126,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(configured(leader)).isEmpty();
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         leader.hear(FOUR, new Message.HeartbeatResponse(2, 3, leader.now()));
         assertThat(configured(leader)).hasSize(1);
     }
@@ -148,7 +148,7 @@ class LearnerCatchUpTest {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), false));
         leader.hear(TWO, new Appended(2, 3, leader.now()));
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         leader.pass(TIMING.electionMinNanos());
         leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
         leader.pass(50);
@@ -156,7 +156,7 @@ class LearnerCatchUpTest {
         change(leader, new MembershipChange.Promote(ids(FOUR)));
         assertThat(leader.raft().membership().isJoint()).isFalse();
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         assertThat(leader.raft().membership().isJoint()).isTrue();
     }
 
@@ -203,7 +203,7 @@ class LearnerCatchUpTest {
         var leader = leaderThatWaitsForFour();
         keepSilent(leader);
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         leader.propose(1);
         leader.hear(TWO, new Appended(2, 4, leader.now()));
 
@@ -220,7 +220,7 @@ class LearnerCatchUpTest {
         leader.forget();
 
         leader.step(new Event.TransferRequested(6, THREE));
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
 
         assertThat(configured(leader)).isEmpty();
     }

@@ -17,10 +17,10 @@ class LogSliceTest {
     void refusesWhatNoLogCanHold() {
         refuses("terms cover the slice", 7);
         refuses("terms cover the slice", 5, new EntryId(2, 6));
-        refuses("no hole", 9, new EntryId(2, 7));
-        refuses("terms never fall", 9, new EntryId(1, 6));
-        refuses("terms never fall", 9, new EntryId(4, 6), new EntryId(3, 8));
-        refuses("indexes grow", 9, new EntryId(3, 6), new EntryId(4, 6));
+        refuses("no gap", 9, new EntryId(2, 7));
+        refuses("terms never decrease", 9, new EntryId(1, 6));
+        refuses("terms never decrease", 9, new EntryId(4, 6), new EntryId(3, 8));
+        refuses("indexes increase", 9, new EntryId(3, 6), new EntryId(4, 6));
         refuses("ends after its last term starts", 7, new EntryId(3, 6), new EntryId(4, 8));
     }
 }

@@ -24,7 +24,7 @@ class OutboxTest {
 
         assertThatThrownBy(() -> state.outbox().drain(state))
                 .isInstanceOf(Check.BrokenInvariant.class)
-                .hasMessageContaining("carries entries");
+                .hasMessageContaining("carries no entries");
     }
 
     @Test

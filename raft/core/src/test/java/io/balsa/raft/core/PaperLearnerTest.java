@@ -8,7 +8,7 @@ import static io.balsa.raft.core.ExampleGroups.configured;
 import static io.balsa.raft.core.ExampleGroups.ids;
 import static io.balsa.raft.core.ExampleGroups.leader;
 import static io.balsa.raft.core.ExampleGroups.memberWith;
-import static io.balsa.raft.core.ExampleGroups.response;
+import static io.balsa.raft.core.ExampleGroups.respond;
 import static io.balsa.raft.core.ExampleGroups.voters;
 import static io.balsa.raft.core.LoneMember.SELF;
 import static io.balsa.raft.core.LoneMember.THREE;
@@ -155,7 +155,7 @@ class PaperLearnerTest {
         assertThat(configured(leader)).hasSize(1);
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
 
-        response(leader, FOUR, 3);
+        respond(leader, FOUR, 3);
         assertThat(leader.raft().membership().voterSets())
                 .containsExactly(ids(SELF, TWO, THREE), ids(TWO, FOUR));
     }

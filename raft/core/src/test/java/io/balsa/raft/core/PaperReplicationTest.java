@@ -142,7 +142,7 @@ class PaperReplicationTest {
             assertThatThrownBy(
                             () -> member.hear(THREE, new AppendEntries(3, slice(FIRST, 3), 1, 4)))
                     .isInstanceOf(Check.BrokenInvariant.class)
-                    .hasMessageContaining("committed entries stay");
+                    .hasMessageContaining("committed entries are never truncated");
         }
     }
 

@@ -229,7 +229,7 @@ class PurgeTest {
                                         slice(new EntryId(2, 6), 2, 3),
                                         snapshot(7),
                                         new EntryId(3, 9))))
-                .hasMessageContaining("what was applied is in the log");
+                .hasMessageContaining("the applied entries are in the log");
     }
 
     @Test
@@ -241,6 +241,6 @@ class PurgeTest {
                                         new Ballot(3, null),
                                         slice(new EntryId(2, 8), 2, 3),
                                         snapshot(7))))
-                .hasMessageContaining("log begins where the snapshot ends");
+                .hasMessageContaining("log starts at or before the end of the snapshot");
     }
 }

@@ -53,7 +53,7 @@ class SnapshotInstallationTest {
         assertThat(persist.snapshot()).isEqualTo(SNAPSHOT);
         assertThat(persist.log())
                 .isEqualTo(new Effect.LogChange(LogSlice.empty(new EntryId(3, 9))));
-        assertThat(persist.then()).containsExactly(new Effect.Send(TWO, response(9)));
+        assertThat(persist.then()).containsExactly(new Effect.Send(TWO, respond(9)));
         assertThat(member.done(Effect.Restore.class)).containsExactly(new Effect.Restore(SNAPSHOT));
         assertThat(member.done(Effect.Commit.class)).isEmpty();
         assertThat(member.raft().commitIndex()).isEqualTo(9);
@@ -73,7 +73,7 @@ class SnapshotInstallationTest {
         assertThat(member.raft().commitIndex()).isEqualTo(2);
     }
 
-    private static Appended response(long matched) {
+    private static Appended respond(long matched) {
         return new Appended(3, matched, Message.NO_STAMP);
     }
 
@@ -157,7 +157,7 @@ class SnapshotInstallationTest {
             assertThat(member.done(Effect.DiscardSnapshot.class))
                     .containsExactly(new Effect.DiscardSnapshot(snapshot));
             assertThat(member.done(Effect.Persist.class)).isEmpty();
-            assertThat(member.sentTo(TWO)).containsExactly(response(2));
+            assertThat(member.sentTo(TWO)).containsExactly(respond(2));
         }
         assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(2, 3));
     }
@@ -175,7 +175,7 @@ class SnapshotInstallationTest {
         assertThat(member.done(Effect.DiscardSnapshot.class)).hasSize(1);
         assertThat(member.done(Effect.Persist.class)).isEmpty();
         assertThat(member.done(Effect.Commit.class)).containsExactly(new Effect.Commit(3));
-        assertThat(member.sentTo(TWO)).containsExactly(response(3));
+        assertThat(member.sentTo(TWO)).containsExactly(respond(3));
     }
 
     @Test

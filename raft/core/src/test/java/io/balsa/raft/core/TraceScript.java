@@ -68,7 +68,7 @@ final class TraceScript {
                     bringBack(words.getFirst(), ids);
             case "lease-read" ->
                     cluster.member(ids.getFirst()).step(new Event.ReadRequested(++requests, true));
-            default -> throw new IllegalArgumentException("a story has no command " + words);
+            default -> throw new IllegalArgumentException("unknown trace command " + words);
         }
     }
 
@@ -138,10 +138,10 @@ final class TraceScript {
                 switch (what) {
                     case "heartbeat" -> new Message.Heartbeat(term, 0, 1);
                     case "request" -> new Message.RequestVote(term, new EntryId(term, 99), true);
-                    case "answer" -> new Message.HeartbeatResponse(term, 0, 1);
+                    case "response" -> new Message.HeartbeatResponse(term, 0, 1);
                     case "isolate" -> new Message.Isolate(term);
                     case "removed" -> new Message.Removed(term, 99);
-                    default -> throw new IllegalArgumentException("nobody forges " + what);
+                    default -> throw new IllegalArgumentException("cannot forge " + what);
                 };
         cluster.member(ids.get(1)).step(new Event.Received(MemberId.of(ids.get(0)), message));
     }

@@ -126,7 +126,7 @@ class RocksLogFilesTest {
     void beginsANewLogAndRemembersTheLoss() throws IOException {
         lose("CURRENT");
         try (var stores = repair()) {
-            assertThat(stores.repairs()).singleElement().asString().contains("Set aside");
+            assertThat(stores.repairs()).singleElement().asString().contains("Quarantined");
             assertNew(stores.log(), Ballot.NONE.withCorruption(Ballot.UNKNOWN));
         }
         assertThat(directory.resolve("log/database.damaged")).exists();

@@ -54,11 +54,11 @@ class MembershipFormatTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource({
-        "'', it ends after 0 bytes",
-        "02000000, its version is 2",
+        "'', truncated after 0 bytes",
+        "02000000, unsupported version 2",
         "0103, it has 3 voter sets",
         "01010000, a voter set is empty",
-        "01000000000000000000ff, 1 bytes follow its end",
+        "01000000000000000000ff, 1 trailing bytes",
         "010100020000000000000002000000000000000100000000, member id 1 follows 2",
         "0101000100000000000000000000, member id 0 follows 0",
         "01000000000100000000000000010001ff, an address is not UTF-8",
@@ -92,7 +92,7 @@ class MembershipFormatTest {
                 var membership = MembershipFormat.decode(ByteBuffer.wrap(noise));
                 assertThat(array(MembershipFormat.encode(membership))).isEqualTo(noise);
             } catch (IllegalArgumentException rejected) {
-                assertThat(rejected).hasMessageStartingWith("this is no membership: ");
+                assertThat(rejected).hasMessageStartingWith("invalid membership: ");
             }
         }
     }

@@ -108,7 +108,7 @@ class DataCommandTest {
         assertThat(verified.out()).contains("corrupt: 0000000001.log, offset 512: ");
         assertThat(verified.err()).contains("it recovers the data from them");
 
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
         assertThat(Path.of(data, "log", "0000000001.log.damaged")).exists();
         var repaired = CliRunner.run("data", "verify", data);
         assertThat(repaired.exitCode()).isEqualTo(ExitCode.OK);
@@ -179,7 +179,7 @@ class DataCommandTest {
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.err()).contains("corrupt: the RocksDB log: CURRENT");
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Set aside");
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
         assertThat(CliRunner.run("data", "verify", data).exitCode()).isEqualTo(ExitCode.OK);
     }
 
@@ -241,8 +241,8 @@ class DataCommandTest {
 
     @Test
     void rejectsAPathThatIsNotADataDirectory() throws IOException {
-        assertRejected(directory.toString(), "no data directory");
-        assertRejected(directory.resolve("nowhere").toString(), "there is no such folder");
+        assertRejected(directory.toString(), "not a data directory");
+        assertRejected(directory.resolve("nowhere").toString(), "no such directory");
         assertRejected(Path.of(data, "FORMAT").toString(), "it is a file");
 
         Files.writeString(Path.of(data, "FORMAT"), "damaged");

@@ -72,7 +72,7 @@ class DataDirectoryTest {
             assertThatThrownBy(() -> directory.disk("log"))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("\"log\"")
-                    .hasMessageContaining("open already");
+                    .hasMessageContaining("already open");
             disk.create("segment", 2 << 20).close();
         }
         try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
@@ -133,7 +133,7 @@ class DataDirectoryTest {
         DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
         assertRejected()
                 .hasMessageContaining("belongs to group 2, not to group 1")
-                .hasMessageContaining("choose another folder");
+                .hasMessageContaining("use another directory");
         assertThatThrownBy(() -> DataDirectory.open(path, CLUSTER, MEMBER, 3))
                 .hasMessageContaining("belongs to group 2, not to group 3");
     }
@@ -149,7 +149,9 @@ class DataDirectoryTest {
         openAndClose();
         var file = path.resolve("FORMAT");
         Files.writeString(file, Files.readString(file).replace("version = 1", "version = 7"));
-        assertRejected().hasMessageContaining("format version 7, and this program reads version 1");
+        assertRejected()
+                .hasMessageContaining(
+                        "format version 7, but this version of Balsa reads version 1");
     }
 
     @ParameterizedTest
@@ -164,7 +166,7 @@ class DataDirectoryTest {
     void refusesAFolderWithFilesOfSomebodyElseAndLeavesItAlone() throws IOException {
         Files.createDirectories(path);
         Files.writeString(path.resolve("thesis.txt"), "");
-        assertRejected().hasMessageContaining("thesis.txt").hasMessageContaining("empty folder");
+        assertRejected().hasMessageContaining("thesis.txt").hasMessageContaining("empty directory");
         assertThat(path.resolve("LOCK")).doesNotExist();
     }
 

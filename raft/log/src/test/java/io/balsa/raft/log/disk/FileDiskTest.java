@@ -108,7 +108,7 @@ class FileDiskTest {
         for (var name : new String[] {"", "..", "../file", "a/file", "/tmp/file"}) {
             assertThatThrownBy(() -> disk.delete(name))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("plain name");
+                    .hasMessageContaining("must not contain a path");
         }
     }
 

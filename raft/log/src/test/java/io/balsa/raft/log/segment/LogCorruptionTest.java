@@ -81,9 +81,9 @@ class LogCorruptionTest {
         assertThat(report.lastIndex()).isEqualTo(6);
         assertThat(report.corruption()).hasSize(2);
         assertThat(report.corruption().getFirst())
-                .contains("offset 640: ", "follows entry 1, and the file goes on with entry 3");
+                .contains("offset 640: ", "follows entry 1, and the file continues with entry 3");
         assertThat(report.corruption().getLast())
-                .contains("offset 896: ", "follows entry 3, and the file goes on with entry 5");
+                .contains("offset 896: ", "follows entry 3, and the file continues with entry 5");
     }
 
     private int bitsFound(List<String> names) {

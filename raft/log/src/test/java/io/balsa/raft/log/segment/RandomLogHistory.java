@@ -68,7 +68,7 @@ final class RandomLogHistory {
 
         @Override
         public String toString() {
-            return ballot + " behind " + base + ": " + entries.stream().map(Entry::id).toList();
+            return ballot + " after " + base + ": " + entries.stream().map(Entry::id).toList();
         }
 
         State withBallot(LogWrite write) {

@@ -113,7 +113,7 @@ class SegmentedLogTest {
         var write = new LogWrite(null, 1, entries.subList(1, 2));
         assertThatThrownBy(() -> log.write(write)).hasMessageContaining("made to fail");
         disk.failWritesTo("");
-        assertThatThrownBy(() -> log.write(write)).hasMessageContaining("takes no more");
+        assertThatThrownBy(() -> log.write(write)).hasMessageContaining("accepts no more writes");
         assertThat(log.read(1, 1, 100)).isEqualTo(entries.subList(0, 1));
     }
 

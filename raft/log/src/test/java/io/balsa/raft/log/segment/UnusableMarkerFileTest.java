@@ -24,7 +24,7 @@ class UnusableMarkerFileTest {
 
         assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(directory)))
                 .isInstanceOf(CorruptLogException.class)
-                .hasMessageContaining("must not be used any more")
+                .hasMessageContaining("must not be used again")
                 .hasMessageEndingWith("it has diverged");
         assertThat(directory.resolve(UnusableMarkerFile.NAME))
                 .content()

@@ -236,7 +236,7 @@ final class SimulatedClient<R> {
 
     private void complete(Request request, Result response) {
         request.end(
-                "answered",
+                "completed",
                 true,
                 () -> {
                     shared.history().end(request.entry, response, shared.time().now());

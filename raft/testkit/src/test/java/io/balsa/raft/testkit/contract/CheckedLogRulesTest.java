@@ -81,7 +81,7 @@ class CheckedLogRulesTest {
     @Test
     void ballotsOnlyMoveForward() throws IOException {
         write(new Ballot(5, MemberId.of(1)));
-        var rule = "terms only grow, and a vote is given once";
+        var rule = "terms never decrease, and there is one vote";
         assertBreaks(rule, () -> write(new Ballot(4, null)));
         assertBreaks(rule, () -> write(new Ballot(5, MemberId.of(2))));
         assertBreaks(rule, () -> write(new Ballot(5, null)));
@@ -92,11 +92,11 @@ class CheckedLogRulesTest {
     @Test
     void entriesFollowEachOther() throws IOException {
         write(0, commands(3, 1, 2));
-        var rule = "without a hole, and terms never fall";
+        var rule = "contiguous, and terms never decrease";
         assertBreaks(rule, () -> write(2, commands(3, 4, 1)));
         assertBreaks(rule, () -> write(2, commands(3, 2, 1)));
         assertBreaks(rule, () -> write(2, commands(2, 3, 1)));
-        assertBreaks("keeps entries that are there", () -> write(3, commands(3, 4, 1)));
+        assertBreaks("keeps only existing entries", () -> write(3, commands(3, 4, 1)));
         write(2, commands(3, 3, 1));
     }
 
@@ -104,11 +104,11 @@ class CheckedLogRulesTest {
     void nothingPurgedIsDropped() throws IOException {
         write(0, commands(3, 1, 10));
         log.purge(new EntryId(3, 6));
-        var rule = "nothing that was purged is dropped";
+        var rule = "purged entries are not truncated";
         assertBreaks(rule, () -> write(5, List.of()));
         assertBreaks(rule, () -> log.write(LogWrite.reset(null, new EntryId(4, 5))));
         assertBreaks(
-                "reset to what was committed later",
+                "does not lower the term of the base",
                 () -> log.write(LogWrite.reset(null, new EntryId(2, 50))));
         assertBreaks("names an entry of the log", () -> log.purge(new EntryId(2, 7)));
         assertBreaks("names an entry of the log", () -> log.purge(new EntryId(3, 11)));
@@ -119,10 +119,10 @@ class CheckedLogRulesTest {
 
     @Test
     void aFullDiskIsTriedAgain() throws IOException {
-        unruled.failure = new DiskFullException("no room in this test");
+        unruled.failure = new DiskFullException("simulated full disk");
         assertThatThrownBy(() -> write(0, commands(1, 1, 2))).isInstanceOf(DiskFullException.class);
         unruled.failure = null;
-        assertBreaks("disk full is the next one", () -> write(0, commands(1, 1, 3)));
+        assertBreaks("full disk is retried before any other", () -> write(0, commands(1, 1, 3)));
         write(0, commands(1, 1, 2));
         write(2, commands(1, 3, 1));
     }
@@ -132,8 +132,8 @@ class CheckedLogRulesTest {
         unruled.failure = new IOException("broken in this test");
         assertThatThrownBy(() -> write(0, commands(1, 1, 2))).isSameAs(unruled.failure);
         unruled.failure = null;
-        assertBreaks("again that failed", () -> write(0, commands(1, 1, 2)));
-        assertBreaks("again that failed", () -> log.purge(EntryId.NONE));
+        assertBreaks("failed store is not written", () -> write(0, commands(1, 1, 2)));
+        assertBreaks("failed store is not written", () -> log.purge(EntryId.NONE));
     }
 
     @Test
@@ -146,26 +146,26 @@ class CheckedLogRulesTest {
     @Test
     void answersAreWhatWasAskedFor() throws IOException {
         write(0, commands(1, 1, 10));
-        var rule = "is what was asked for, without a hole";
+        var rule = "requested range without gaps";
         unruled.lie = entries -> entries.subList(1, entries.size());
         assertBreaks(rule, () -> log.read(3, 6, 10_000));
         unruled.lie = entries -> List.of(entries.get(0), entries.get(2));
         assertBreaks(rule, () -> log.read(3, 6, 10_000));
         unruled.lie = entries -> commands(1, 3, 8);
         assertBreaks(rule, () -> log.read(3, 6, 10_000));
-        assertBreaks("no larger than was asked for", () -> log.read(3, 10, 10));
+        assertBreaks("at most the requested bytes", () -> log.read(3, 10, 10));
         unruled.lie = entries -> commands(2, 3, 2);
         assertBreaks("read back as they were written", () -> log.read(3, 6, 10_000));
         unruled.lie = entries -> List.of();
-        assertBreaks("an entry that is there can be read", () -> log.read(3, 6, 10_000));
-        assertBreaks("asks for some entries", () -> log.read(6, 3, 10_000));
+        assertBreaks("an existing entry can be read", () -> log.read(3, 6, 10_000));
+        assertBreaks("requests a non-empty range", () -> log.read(6, 3, 10_000));
     }
 
     @Test
     void nobodyUsesWhatWasClosed() throws IOException {
         log.close();
-        assertBreaks("was closed", () -> log.read(1, 1, 1));
-        assertBreaks("was closed", () -> write(0, List.of()));
+        assertBreaks("closed store", () -> log.read(1, 1, 1));
+        assertBreaks("closed store", () -> write(0, List.of()));
     }
 
     @Test
@@ -179,7 +179,7 @@ class CheckedLogRulesTest {
     void recoveryTellsMembershipsOfEntriesThatAreThere() {
         var sizes = new EntrySizeTable(1);
         sizes.append(7);
-        var rule = "memberships of entries that are there";
+        var rule = "memberships of existing entries";
         for (var id : List.of(new EntryId(1, 2), new EntryId(2, 1))) {
             var membership = new MembershipEntry(id, voters(1));
             unruled.recovery = new RecoveredLog(Ballot.NONE, oneEntry(List.of(membership)), sizes);

@@ -49,30 +49,30 @@ class CheckedSnapshotRulesTest {
     @Test
     void aSnapshotCoversTheMembershipItTells() {
         var early = new MembershipEntry(new EntryId(1, 11), voters(1));
-        var rule = "and the membership it tells";
+        var rule = "including that of its membership";
         assertBreaks(rule, () -> store.begin(new SnapshotMetadata(MARK.last(), early)));
     }
 
     @Test
     void nobodyUsesAStoreThatWasClosed() throws IOException {
         store.close();
-        assertBreaks("a store that was closed", () -> store.begin(MARK));
-        assertBreaks("a store that was closed", store::open);
-        assertBreaks("a store that was closed", this::receive);
+        assertBreaks("a closed store", () -> store.begin(MARK));
+        assertBreaks("a closed store", store::open);
+        assertBreaks("a closed store", this::receive);
     }
 
     @Test
     void theNewestNeverGoesBack() throws IOException {
         write();
         unruled.forgetsTheNewest = true;
-        assertBreaks("the newest never goes back", store::newest);
-        assertBreaks("the newest never goes back", store::open);
+        assertBreaks("the newest snapshot never regresses", store::newest);
+        assertBreaks("the newest snapshot never regresses", store::open);
     }
 
     @Test
     void whatWasFinishedIsTheNewest() throws IOException {
         unruled.forgetsTheNewest = true;
-        var rule = "what was finished is the newest, or older than it";
+        var rule = "a finished snapshot is the newest, or older";
         assertBreaks(rule, this::write);
         try (var incoming = receive()) {
             incoming.write(ByteBuffer.wrap(CONTENT));
@@ -83,12 +83,12 @@ class CheckedSnapshotRulesTest {
     @Test
     void whatIsFinishedIsWhatWasWritten() {
         unruled.id = CheckedSnapshotRulesTest::ofOtherBytes;
-        assertBreaks("what is finished is what was written", this::write);
+        assertBreaks("the finished snapshot matches what was written", this::write);
     }
 
     @Test
     void nobodyUsesADraftThatIsOver() throws IOException {
-        var rule = "a draft that failed, was finished or was closed";
+        var rule = "a failed, finished or closed draft";
         var finished = store.begin(MARK);
         finished.finish();
         assertBreaks(rule, finished::finish);
@@ -110,12 +110,12 @@ class CheckedSnapshotRulesTest {
     @Test
     void whatIsReceivedIsWhatWasAskedFor() {
         unruled.id = CheckedSnapshotRulesTest::ofOtherBytes;
-        assertBreaks("what is received is what was asked for", this::receive);
+        assertBreaks("the incoming snapshot is the requested one", this::receive);
     }
 
     @Test
     void noMoreIsReceivedThanThereIs() throws IOException {
-        var rule = "no more is received than there is";
+        var rule = "the received bytes do not exceed";
         unruled.received = bytes -> bytes + CONTENT.length + 1;
         assertBreaks(rule, this::receive);
         unruled.received = bytes -> -1;
@@ -127,14 +127,14 @@ class CheckedSnapshotRulesTest {
         try (var incoming = receive()) {
             unruled.movesHalfOfTheBytes = true;
             assertBreaks(
-                    "all that is given is received",
+                    "a write consumes all its bytes",
                     () -> incoming.write(ByteBuffer.wrap(CONTENT)));
         }
     }
 
     @Test
     void nobodyUsesAReceptionThatIsOver() throws IOException {
-        var rule = "a reception that failed, was finished or was closed";
+        var rule = "a failed, finished or closed incoming snapshot";
         var closed = receive();
         closed.close();
         assertBreaks(rule, () -> closed.write(ByteBuffer.wrap(CONTENT)));
@@ -157,7 +157,7 @@ class CheckedSnapshotRulesTest {
     void theContentOfAFileIsOfWhatItStandsFor() throws IOException {
         write();
         unruled.id = CheckedSnapshotRulesTest::ofAnotherEntry;
-        assertBreaks("a file's content is of what it stands for", store::open);
+        assertBreaks("a file's id matches its metadata", store::open);
     }
 
     @Test
@@ -177,7 +177,7 @@ class CheckedSnapshotRulesTest {
         write();
         var file = requireNonNull(store.open());
         file.close();
-        assertBreaks("a file that was closed", () -> file.read(0, ByteBuffer.allocate(1)));
+        assertBreaks("a closed file", () -> file.read(0, ByteBuffer.allocate(1)));
     }
 
     @Test

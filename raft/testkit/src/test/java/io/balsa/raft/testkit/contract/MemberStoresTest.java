@@ -60,7 +60,7 @@ class MemberStoresTest {
     }
 
     /// Damages the content of the first file with this suffix.
-    private void corruption(String suffix) throws IOException {
+    private void corrupt(String suffix) throws IOException {
         var name = disk.list().stream().filter(file -> file.endsWith(suffix)).findFirst();
         disk.flipBit(name.orElseThrow(), 8L * (suffix.equals(LOG) ? 1_000 : 4_200));
     }
@@ -92,7 +92,7 @@ class MemberStoresTest {
     @Test
     void beginsANewLogAfterTheSnapshotAndRemembersTheLoss() throws IOException {
         purge();
-        corruption(LOG);
+        corrupt(LOG);
         assertThatThrownBy(() -> MemberStores.open(files(), disk, false))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("Nothing was changed");
@@ -113,26 +113,26 @@ class MemberStoresTest {
     /// The member may have received some entries again, and more than it had.
     @Test
     void remembersTheLaterEndIfItsLogIsDamagedAgain() throws IOException {
-        corruption(LOG);
+        corrupt(LOG);
         var stores = repair();
         var ballot = BALLOT.withCorruption(LAST);
         stores.log().write(new LogWrite(ballot, 0, commandsOfSize(500, 1, ENTRIES + 9)));
         stores.close();
-        corruption(LOG);
+        corrupt(LOG);
         var later = BALLOT.withCorruption(new EntryId(1, ENTRIES + 9));
         assertFound(repair(), later, 0, SNAPSHOT);
     }
 
     @Test
     void needsNoSnapshotIfTheWholeLogIsThere() throws IOException {
-        corruption(SNAPSHOTS);
+        corrupt(SNAPSHOTS);
         assertFound(repair(), BALLOT, ENTRIES, 0);
     }
 
     @Test
     void beginsEmptyIfTheLogNeedsTheDamagedSnapshot() throws IOException {
         purge();
-        corruption(SNAPSHOTS);
+        corrupt(SNAPSHOTS);
         var stores = repair();
         assertThat(stores.repairs()).hasSize(2);
         assertFound(stores, BALLOT.withCorruption(LAST), 0, 0);
@@ -147,7 +147,7 @@ class MemberStoresTest {
 
     @Test
     void keepsDamagedFilesUntilTheMemberHasEverythingAgain() throws IOException {
-        corruption(LOG);
+        corrupt(LOG);
         var stores = repair();
         assertThat(disk.list()).contains("0000000001.log.damaged");
         stores.log().write(new LogWrite(BALLOT, 0, commandsOfSize(500, 1, ENTRIES)));
@@ -182,7 +182,7 @@ class MemberStoresTest {
         for (var isDone = false; !isDone; failures++) {
             write();
             purge();
-            corruption(SNAPSHOTS);
+            corrupt(SNAPSHOTS);
             disk.losePowerAfter(failures);
             try {
                 repair().close();

@@ -47,7 +47,7 @@ class SimulatedTransportContractTest extends TransportContract {
             }
             time.runUntil(time.now() + 10 * DELAY.minNanos());
         }
-        throw new AssertionError("waited in vain for: " + what);
+        throw new AssertionError("timed out waiting for: " + what);
     }
 
     /// In a simulation a failing receiver is an error, and ends the run.

@@ -75,7 +75,7 @@ class MalformedFrameTest {
                         .setProposalRejected(
                                 Wire.ProposalRejected.newBuilder()
                                         .setNotLeader(Wire.NotLeader.newBuilder().setLeader(-1))),
-                "a member id is positive");
+                "a member id must be positive");
     }
 
     @Test
